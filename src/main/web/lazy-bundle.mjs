@@ -13,7 +13,7 @@ const BUNDLES = [
   // What everybody with an account needs at once.
   [
     'chats',
-    /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/messages|files|keys\/words|push\/subscription))/,
+    /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/messages|files|keys\/new-account|push\/subscription))/,
   ],
   ['screens', /^(?!.*operator)/],
   ['operator', /operator/],

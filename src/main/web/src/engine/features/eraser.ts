@@ -3,7 +3,7 @@ import type { ChatId, MessageId, Time } from '../../model';
 import type { Cancel } from '../base/environment';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from '../sync/groups';
-import { hasCode } from '../sync/node/problems';
+import { hasCode } from '../sync/node/api';
 import type { Session } from '../sync/session';
 
 /** Timers stand still while a device sleeps, so a long wait is made of short ones. */

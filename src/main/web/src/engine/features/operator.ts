@@ -3,8 +3,8 @@ import { type Signal, signal } from '@preact/signals';
 import { type Address, Refusal } from '../../model';
 import type { Authors, Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
 import { reportIfUnexpected } from '../base/errors';
-import { Api, ApiError, jsonOf } from '../sync/node/api';
-import { hasCode, problemOf } from '../sync/node/problems';
+import { Api, ApiError, hasCode, jsonOf } from '../sync/node/api';
+import { problemOf } from '../sync/node/problems';
 
 const LARGEST_AUTHORS = 10;
 

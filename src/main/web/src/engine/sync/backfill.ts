@@ -1,5 +1,4 @@
 /** Compares and fetches all chats in the background: the open one first, then the newest. Only the leader tab does it. */
-import type { History } from './history';
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Time } from '../../model';
 import { reportIfUnexpected } from '../base/errors';
@@ -11,9 +10,10 @@ import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
 import { addCovered } from '../store/coverage';
 import type { Status } from '../store/status';
-import { MAX_COMPARED, type Wanted } from './history';
+import { type History, MAX_COMPARED, type Wanted } from './history';
 import { floorOf, isComplete, syncedFrom } from './history-state';
-import { hasCode, isTemporary } from './node/problems';
+import { hasCode } from './node/api';
+import { isTemporary } from './node/problems';
 import type { Session } from './session';
 
 /** Each page is one transaction, for which the user's own writes may have to wait. A chat's first page is short. */

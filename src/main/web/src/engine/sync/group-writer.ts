@@ -3,7 +3,7 @@ import { type ChatId, Refusal } from '../../model';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { type TermValues, writeTerms } from '../protocol/terms';
 import type { Groups } from './groups';
-import { hasCode } from './node/problems';
+import { hasCode } from './node/api';
 import { type Change, sendOps } from './op-sender';
 import type { Session } from './session';
 

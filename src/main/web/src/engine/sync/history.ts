@@ -15,8 +15,8 @@ import type { Chats } from './chats';
 import type { Groups } from './groups';
 import { floorOf, isComplete, roundOf, syncedFrom } from './history-state';
 import type { Ingest } from './ingest';
-import { ApiError, type ErrorCode } from './node/api';
-import { hasCode, isRemoval } from './node/problems';
+import { ApiError, type ErrorCode, hasCode } from './node/api';
+import { isRemoval } from './node/problems';
 import type { Session } from './session';
 
 const PAGE = 50;

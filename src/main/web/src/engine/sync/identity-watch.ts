@@ -1,7 +1,7 @@
 /** Makes sure that the node has the user's identity, and says if another device has replaced its key. */
 import type { Cancel } from '../base/environment';
-import { ApiError, Unreachable } from './node/api';
-import { hasCode, isRetryable, problemOf } from './node/problems';
+import { ApiError, hasCode, Unreachable } from './node/api';
+import { isRetryable, problemOf } from './node/problems';
 import type { OwnIdentity } from './own-identity';
 import type { Session } from './session';
 import type { StatusBoard } from './status';

@@ -5,8 +5,7 @@ import { MAX_HEADS } from '../protocol/group';
 import { opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
 import { isHash } from '../protocol/wire';
-import { type Api, ApiError, type OpResult, Unreachable } from './node/api';
-import { hasCode } from './node/problems';
+import { type Api, ApiError, hasCode, type OpResult, Unreachable } from './node/api';
 
 const ATTEMPTS = 4;
 const PAUSE_MS = 1_000;

@@ -12,7 +12,7 @@ import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
 import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
-import { hasCode } from './node/problems';
+import { hasCode } from './node/api';
 import type { Session } from './session';
 
 /** No event brings the new name of a stranger, so it is fetched again after this time. */

@@ -4,7 +4,7 @@ import { tolerate } from '../base/errors';
 import { pathOf, timeOf } from '../protocol/records';
 import type { WireMessage } from '../protocol/wire';
 import type { Chat } from '../store/documents';
-import { hasCode } from './node/problems';
+import { hasCode } from './node/api';
 import type { Session } from './session';
 
 /**

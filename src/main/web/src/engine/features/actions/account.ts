@@ -2,7 +2,6 @@ import type { Account } from '../../../model';
 import { activeUser } from '../../base/errors';
 import { clean } from '../../protocol/names';
 import type { Host } from '../host';
-import { createAccount } from '../keys/new-account';
 import type { KeyParts } from './keys';
 
 /** Creates and locks the user's keys. */
@@ -30,8 +29,8 @@ export class AccountActions implements Account {
     return new (await import('./keys')).KeyActions(this.device);
   }
 
-  start(name: string, chosen?: Uint8Array): Promise<void> {
-    return createAccount(this.device, { name: clean(name) }, chosen);
+  async start(name: string): Promise<void> {
+    await (await import('../keys/new-account')).createAccount(this.device, { name: clean(name) });
   }
 
   async rename(name: string): Promise<void> {

@@ -3,8 +3,7 @@ import type { Address } from '../../../model';
 import { concat, Malformed, uint, unhex } from '../../base/bytes';
 import { chatContent, pathOf } from '../../protocol/records';
 import type { ChatAddress } from '../../store/documents';
-import { type Api, Unreachable } from '../../sync/node/api';
-import { hasCode } from '../../sync/node/problems';
+import { type Api, hasCode, Unreachable } from '../../sync/node/api';
 import type { Connections } from './connections';
 
 /** Enough for four pieces at once at 100 kbit/s. */

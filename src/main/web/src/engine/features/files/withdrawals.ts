@@ -2,8 +2,8 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { reportIfUnexpected } from '../../base/errors';
 import { whileDue } from '../../base/while-due';
-import { ApiError } from '../../sync/node/api';
-import { hasCode, isRetryable } from '../../sync/node/problems';
+import { ApiError, hasCode } from '../../sync/node/api';
+import { isRetryable } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import type { FileApi } from './file-api';
 

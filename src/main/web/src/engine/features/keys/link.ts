@@ -16,8 +16,8 @@ import { dialogId, messageContent } from '../../protocol/records';
 import { addressOf, keySigner, newPrivateKey } from '../../protocol/signing';
 import { originOf } from '../../protocol/urls';
 import type { WireConversation, WireMessage } from '../../protocol/wire';
-import { Api } from '../../sync/node/api';
-import { hasCode, isTemporary, problemOf } from '../../sync/node/problems';
+import { Api, hasCode } from '../../sync/node/api';
+import { isTemporary, problemOf } from '../../sync/node/problems';
 import { CODE_BYTES, codeLink, showCode } from './device-code';
 
 const SEED_BYTES = 32;

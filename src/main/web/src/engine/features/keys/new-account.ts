@@ -4,6 +4,7 @@ import { hex } from '../../base/bytes';
 import { addressOf } from '../../protocol/signing';
 import type { Account } from '../../store/documents';
 import { type Host, startAndPersist } from '../host';
+import { newEntropy, secretOf, signingKey } from './words';
 
 /** Imported keys. */
 export interface Keys {
@@ -13,7 +14,6 @@ export interface Keys {
 
 /** Makes both keys from recovery words, and keeps these until the user has written them down. */
 export async function createAccount(device: Host, about: Partial<Account>, chosen?: Uint8Array): Promise<void> {
-  const { newEntropy, secretOf, signingKey } = await import('./words');
   const entropy = chosen ?? newEntropy(device.env.random);
   const keys = { key: await signingKey(entropy), secret: secretOf(entropy) };
   await beginAccount(device, keys, { entropy: hex(entropy), madeHere: true, ...about });

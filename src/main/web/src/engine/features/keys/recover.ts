@@ -3,8 +3,8 @@ import { Refusal } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { keySigner } from '../../protocol/signing';
 import { checkIdentity, type WireIdentity } from '../../protocol/wire';
-import { Api } from '../../sync/node/api';
-import { hasCode, problemOf } from '../../sync/node/problems';
+import { Api, hasCode } from '../../sync/node/api';
+import { problemOf } from '../../sync/node/problems';
 
 /** Rejects if the node does not know the user: one in sixteen wrong words passes the checksum. */
 export async function requireAccount(env: Environment, base: URL, key: Uint8Array): Promise<void> {

@@ -26,7 +26,7 @@ import { MAX_TERMS_BYTES, writeTerms } from '../../protocol/terms';
 import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../../protocol/wire';
 import type { Chat } from '../../store/documents';
 import type { WireNode } from '../../sync/network';
-import { hasCode } from '../../sync/node/problems';
+import { hasCode } from '../../sync/node/api';
 import type { Change, SendOptions } from '../../sync/op-sender';
 import { GroupActions, type GroupParts } from '../actions/groups';
 import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';

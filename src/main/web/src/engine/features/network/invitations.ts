@@ -5,7 +5,8 @@ import type { Environment } from '../../base/environment';
 import { DAY } from '../../base/time';
 import type { GroupKind } from '../../protocol/records';
 import { isAddress, isHash } from '../../protocol/wire';
-import { hasCode, problemOf } from '../../sync/node/problems';
+import { hasCode } from '../../sync/node/api';
+import { problemOf } from '../../sync/node/problems';
 import { type Change, sendOps, type SendOptions } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 

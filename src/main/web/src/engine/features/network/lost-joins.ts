@@ -9,7 +9,8 @@ import type { Status } from '../../store/status';
 import { withoutRole } from '../../sync/chats';
 import type { Groups } from '../../sync/groups';
 import { forgetLink } from '../../sync/network';
-import { hasCode, isRemoval } from '../../sync/node/problems';
+import { hasCode } from '../../sync/node/api';
+import { isRemoval } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 
 const FIRST_PAUSE_MS = 2_000;

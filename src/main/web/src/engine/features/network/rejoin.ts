@@ -2,7 +2,7 @@
 import type { ChatId } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
 import { forgetLink } from '../../sync/network';
-import { hasCode } from '../../sync/node/problems';
+import { hasCode } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
 import { JoinLink } from './link';
 import { askOffer, postJoin } from './offer';

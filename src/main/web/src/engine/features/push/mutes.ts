@@ -3,9 +3,8 @@ import type { Address, Time } from '../../../model';
 import type { Cancel } from '../../base/environment';
 import { reportIfUnexpected } from '../../base/errors';
 import { type Entry, Kind } from '../../protocol/shared-entries';
-import { Api } from '../../sync/node/api';
+import { Api, hasCode } from '../../sync/node/api';
 import { othersIn } from '../../sync/node/failover';
-import { hasCode } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import { addressIn, chatIn } from '../devices/fields';
 

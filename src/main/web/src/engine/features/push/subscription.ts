@@ -5,8 +5,8 @@ import type { Environment } from '../../base/environment';
 import { tolerate } from '../../base/errors';
 import { ownRegistration } from '../../browser/offline';
 import type { Account } from '../../store/documents';
-import { type Api, ApiError } from '../../sync/node/api';
-import { hasCode, problemOf } from '../../sync/node/problems';
+import { type Api, ApiError, hasCode } from '../../sync/node/api';
+import { problemOf } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 
 const MAX_FORMER = 16;

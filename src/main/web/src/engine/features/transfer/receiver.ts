@@ -3,7 +3,7 @@ import { Malformed } from '../../base/bytes';
 import { require } from '../../protocol/wire';
 import type { Part } from '../../store/documents';
 import type { Written } from '../../store/store';
-import { hasCode } from '../../sync/node/problems';
+import { hasCode } from '../../sync/node/api';
 import { Merge } from '../archive/merge';
 import { type ArchiveRecord, decodeRecords } from '../archive/records';
 import type { Note } from './notes';

@@ -1,7 +1,7 @@
 /** The old device uploads its history. It does not wait for the new one, since a phone runs only one page at a time. */
 import { concat } from '../../base/bytes';
 import type { TransferCursor } from '../../store/documents';
-import { hasCode } from '../../sync/node/problems';
+import { hasCode } from '../../sync/node/api';
 import { encodeRecord } from '../archive/records';
 import { estimateBytes, recordsFrom } from './contents';
 import { fileIds, MAX_PART_FILES, PART_BYTES, sealFiles, upload, withdraw } from './parts';

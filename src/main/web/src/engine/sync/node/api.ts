@@ -91,6 +91,9 @@ export class ApiError extends ExpectedError {
   }
 }
 
+export const hasCode = (e: unknown, ...codes: ErrorCode[]): e is ApiError =>
+  e instanceof ApiError && codes.includes(e.code);
+
 export interface OpResult {
   readonly op_id: string;
   readonly status: 'accepted' | 'committed' | 'replicated' | 'known' | 'rejected';
@@ -228,8 +231,7 @@ export class Api {
           headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers },
         });
       } catch (e) {
-        const outdated = e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'stale_timestamp');
-        if (!outdated) throw e;
+        if (!hasCode(e, 'wrong_node', 'stale_timestamp')) throw e;
         if (attempt > 0) throw correction === this.clockError ? e : new Refusal({ code: 'clock', ms: this.clockError });
       }
     }
@@ -291,7 +293,7 @@ export class Api {
         return await this.activity.track(this.fetchOnce(path, { ...init, signal }));
       } catch (e) {
         if (attempt < attemptsAfter(e, this.siblings.exist) && !signal.aborted && url === this.url) continue;
-        if (e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'not_this_node')) {
+        if (hasCode(e, 'wrong_node', 'not_this_node')) {
           this.siblings.refuse(init.headers?.['X-Node']);
           this.info = undefined;
         }
@@ -327,7 +329,7 @@ function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
   if (e instanceof BadGateway) return hasSiblings === false ? 1 : BALANCER_ATTEMPTS;
   if (!(e instanceof ApiError)) return hasSiblings ? BALANCER_ATTEMPTS : 1;
   if (e.code === 'not_this_node') return OPERATOR_ATTEMPTS;
-  const isOfOneNode = e.code === 'unavailable' || e.code === 'not_ready' || e.code === 'node_removed';
+  const isOfOneNode = hasCode(e, 'unavailable', 'not_ready', 'node_removed');
   return isOfOneNode && hasSiblings !== false ? BALANCER_ATTEMPTS : 1;
 }
 

@@ -3,10 +3,7 @@ import { type Problem, Refusal } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { isExpected, isStorageFull, NotLoaded } from '../../base/errors';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
-import { ApiError, type ErrorCode, Unreachable } from './api';
-
-export const hasCode = (e: unknown, ...codes: ErrorCode[]): e is ApiError =>
-  e instanceof ApiError && codes.includes(e.code);
+import { ApiError, hasCode, Unreachable } from './api';
 
 /** Whether the node knows that the user is out. After a restore it refuses those too of whom it has never heard. */
 export const isRemoval = ({ members }: Pick<ApiError, 'members'>): boolean => members['reason'] !== undefined;
