@@ -121,9 +121,10 @@ describe('finding messages', () => {
   });
 
   test('a node with endless pages cannot keep a jump busy', async t => {
+    let isEndless = false;
     let cursor = BigInt(hlcAt(Date.now() + 60_000));
     const proxy = await startProxy(localNode, ({ url }, response) => {
-      if (!url!.includes('/messages?') && url !== '/compare') return false;
+      if (!isEndless || (!url!.includes('/messages?') && url !== '/compare')) return false;
       const next = `${--cursor}-00000000`;
       const answer = { messages: [], next, chats: [{ parts: [{ count: 1, hash: '', next }] }] };
       response.setHeader('Content-Type', 'application/json').end(JSON.stringify(answer));
@@ -131,7 +132,8 @@ describe('finding messages', () => {
     });
     t.after(proxy.close);
     const ada = await person('Ada', proxy.url);
-    const chat = await openGroup(ada, await ada.groups.create('group', 'Log', []));
+    isEndless = true;
+    const chat = await openGroup(ada, await ada.groups.create('group', 'Log', [], true));
     let requests = 0;
 
     assert.equal(

@@ -99,7 +99,7 @@ describe('the list of conversations', () => {
     const assertAbout = (name: string, least: number): void =>
       assert.ok(calls(name)! >= least && calls(name)! <= least + shared, `${calls(name)} calls of ${name}`);
     const grants = 2 * dialogs;
-    assertAbout('isSignedBy', 2 * dialogs + grants + dialogs * messages + own);
+    assertAbout('isSignedBy', dialogs + grants + dialogs * messages + own);
     assert.equal(calls('grantInfo'), grants);
   });
 

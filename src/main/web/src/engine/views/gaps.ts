@@ -6,7 +6,6 @@ import { TEXT } from '../protocol/content';
 import { gapBefore } from '../protocol/conversation/gaps';
 import { IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
 import type { Previous } from '../protocol/items';
-import { IN_TRANSIT_MS } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { viewOf } from '../store/messages/stored';

@@ -1,5 +1,4 @@
 /** Keeps this device and the user's other devices in agreement. Only the leader tab does it. */
-import type { History } from '../../sync/history';
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Time } from '../../../model';
 import { hex } from '../../base/bytes';
@@ -8,12 +7,14 @@ import { DAY } from '../../base/time';
 import { LAST } from '../../protocol/cursors';
 import { dialogId } from '../../protocol/records';
 import { idOf, inMessages, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
+import { require } from '../../protocol/wire';
 import type { Edit } from '../../store/database';
 import type { StoredEntry } from '../../store/documents';
 import { inventoryOf } from '../../store/inventory';
 import type { Status } from '../../store/status';
 import { type Chats, newChat } from '../../sync/chats';
 import { announcedSecret, publicKeyOfSecret } from '../../sync/e2ee/own-key';
+import type { History } from '../../sync/history';
 import { isComplete } from '../../sync/history-state';
 import type { Ingest } from '../../sync/ingest';
 import { newPerson, type People } from '../../sync/people';
@@ -33,6 +34,7 @@ const LONGEST_PAUSE_MS = 60_000;
 /** A message is signed after its latest entry, and nodes refuse one that is far ahead of their clock. */
 const SIGN_AHEAD_MS = 2_000;
 const PAGE = 500;
+const MAX_PAGES = 20;
 
 export interface SharingParts {
   readonly session: Session;
@@ -187,7 +189,11 @@ export class Sharing {
     const { read } = this.tables.device.at('this').peek()!;
     if (read?.epoch === now.epoch && read.key === key) return;
     const { id } = await chats.dialog(session.self);
-    while (!isComplete(session, this.tables.chat.at(id).peek()!)) await history.fetchEarlier(id, PAGE);
+    for (let pages = 0; !isComplete(session, this.tables.chat.at(id).peek()!); pages++) {
+      // A hostile node could send pages for ever. The next run goes on after a pause.
+      require(pages < MAX_PAGES, 'a dialog of a bounded size');
+      await history.fetchEarlier(id, PAGE);
+    }
     await ingest.openWaiting(id);
     // What was sealed with a replaced secret no longer counts, and an admin may have purged the user's messages.
     const isEmpty = (await inventoryOf(db, this.tables.chat.numberOf(id)!, '', LAST)).length === 0;
