@@ -161,7 +161,7 @@ export class User {
       sent: () => handBack.wrote(),
       unreachable: () => this.sync.renew(),
     });
-    this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.peek()?.id);
+    this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);
     this.progress = new Progress(session, this.conversations, this.backfill);
     this.openChat = new OpenChat(this);
     this.me = meOf(session, people, base);

@@ -30,7 +30,7 @@ export class Backfill {
     if ((!chat.peer && !chat.role) || chat.joinLost) return undefined;
     const floor = floorOf(this.session, chat);
     // Of a request, the device keeps up to date what it has. The rest waits until the user opens it.
-    const isWhole = chat.peer === this.session.self || this.isAccepted(id);
+    const isWhole = chat.peer === this.session.self || this.isAccepted(id) || this.openChat() === id;
     const since = isWhole || !chat.oldest ? floor : Math.max(floor, timeOf(chat.oldest));
     const isDone = isWhole || chat.oldest ? isComplete(this.session, chat, since) : syncedFrom(this.session, chat);
     return isDone ? undefined : since;
@@ -43,7 +43,7 @@ export class Backfill {
 
   /**
    * @param isAccepted reads signals
-   * @param openChat the chat that this tab shows
+   * @param openChat the chat that this tab shows; reads a signal
    */
   constructor(
     private readonly session: Session,

@@ -55,7 +55,7 @@ export class Window {
   async showNewest(): Promise<void> {
     this.shown.value = await this.session.store.db.messagesBefore(this.number, LAST, STEP);
     this.after.value = false;
-    await this.fill();
+    await this.fill(this.first);
     this.before.value = 'more';
     if (this.shown.peek().length < STEP) await this.showEarlier();
   }
@@ -111,8 +111,15 @@ export class Window {
     return undefined;
   }
 
+  /** The sort position of the stored message that is a whole step before the window; the lowest one without it. */
+  private async oneStepBack(): Promise<string> {
+    const older = await this.session.store.db.messagesBefore(this.number, this.first, STEP);
+    return older.length === STEP ? orderOf(older[0]!) : '';
+  }
+
   /**
-   * Fetches the messages before the window or back to `order`, if this device may lack some. Returns whether nothing more can be fetched.
+   * Fetches the messages back to a sort position, or else one step before the window, if this device may lack some.
+   * Returns whether nothing more can be fetched.
    */
   private async fill(order?: string): Promise<boolean> {
     const { chat } = this.session.store.tables;
@@ -120,7 +127,7 @@ export class Window {
       const stored = chat.at(this.chat).peek()!;
       if (isComplete(this.session, stored)) return true;
       const from = syncedFrom(this.session, stored);
-      if (from !== undefined && placeOf(from) < (order ?? this.first)) return false;
+      if (from !== undefined && placeOf(from) <= (order ?? (await this.oneStepBack()))) return false;
       try {
         await this.history.fetchEarlier(this.chat);
       } catch (e) {
