@@ -18,6 +18,7 @@ import {
   TIMER,
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
+import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
 import type { Previous } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
@@ -51,9 +52,6 @@ const PAUSE_MS = 2_000;
 
 /** The type and the two lengths in an encrypted content. */
 const FRAME_BYTES = 9;
-
-/** How many attempts of a text are remembered. */
-const MAX_ATTEMPTS = 8;
 
 export class Outbox {
   /** The ids of the latest messages, by those that they had in the outbox. Another tab may still name these. */

@@ -38,9 +38,10 @@ export class Search {
     const parts = this.parts();
     const wanted = fold(text.trim());
     if ((wanted || filter.author || filter.chat) && parts) {
-      // Searches again when a chat is deleted or restored, and when its chats are fetched.
+      // Searches again when a chat is deleted or restored, when its chats are fetched, and when a contact turns up.
+      const named = () => parts.contacts.all.value.filter(({ name }) => wanted && fold(name).includes(wanted)).length;
       const isFetched = () => !parts.progress.of(this.among(parts, filter).map(({ id }) => id));
-      const mark = computed(() => `${parts.conversations.deletionMark.value} ${isFetched()}`);
+      const mark = computed(() => `${parts.conversations.deletionMark.value} ${isFetched()} ${named()}`);
       this.stop = mark.subscribe(() => this.start(parts, text, wanted, filter));
     } else {
       this.run++;

@@ -1,6 +1,5 @@
 /** What the leader tab does about links and the network without the user. Each function returns how to stop it. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
-import type { ChatId } from '../../../model';
 import { MINUTE } from '../../base/time';
 import type { Status } from '../../store/status';
 import type { AdminParts } from './admin';
@@ -49,17 +48,14 @@ export function watchNetworkName(parts: Parts): () => void {
 /** Looks who has used the user's links, on each connection and when the number of people changes. */
 export function watchJoins(parts: Parts): () => void {
   const { session, status } = parts;
-  const { network, group } = session.store.tables;
+  const { network } = session.store.tables;
   const people = computed(() => status.value.state === 'live' && network.get('current')?.roster?.people);
   const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
-  const promote = async (roster: ChatId): Promise<void> => {
-    // A device that has made a link for an admin has the roster's ops. The others need not load them.
-    if (await group.read(roster)) await new (await import('./admin')).AdminActions(parts).promoteNewcomers();
-  };
+  const promote = async (): Promise<void> => new (await import('./admin')).AdminActions(parts).promoteNewcomers();
   return effect(() => {
     if (!people.value) return;
     const { id, role } = parts.network.roster!;
-    if (role === 'admin') session.background(promote(id));
+    if (role === 'admin') session.background(promote());
     if (awaitsFriends.value) session.background(import('./friends').then(({ checkLinks }) => checkLinks(parts, id)));
   });
 }

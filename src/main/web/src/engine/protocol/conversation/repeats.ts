@@ -7,6 +7,9 @@ import { unhex } from '../../base/bytes';
 import { contentIn, TEXT } from '../content';
 import { messageIdOf } from '../records';
 
+/** How many attempts of a text a device remembers. */
+export const MAX_ATTEMPTS = 8;
+
 type Stored = Parameters<typeof contentIn>[0] & { readonly author: Address };
 
 /** The id of a repeat's first attempt. It derives from the author, so nobody can name the message of another. */

@@ -6,7 +6,7 @@ import { contentIn, DELETE, EDIT, filesOf, messageKind, targetsOf, TEXT, withTar
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
-import { firstAttemptOf, haveSameContent } from '../../protocol/conversation/repeats';
+import { firstAttemptOf, haveSameContent, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
 import { compareHlc } from '../../protocol/records';
 import { isDeleted, isShown, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
@@ -28,9 +28,6 @@ import { type Saved, Summary } from './summary';
 
 /** How many messages of a chat can wait for the device to fetch their files. */
 const MAX_UNFETCHED = 200;
-/** How many other attempts of a text are remembered. */
-const MAX_ATTEMPTS = 8;
-
 /** How many messages are read and written at the same time. */
 const BATCH = 256;
 
