@@ -129,23 +129,26 @@ export class Update {
     const known = await this.rows.get(message.id);
     if (known && (!known.closed || message.closed === 'waiting' || message.closed === known.closed)) {
       if (known.erased) await eraseSigned(this.rows.write, [known.id]);
-      if (known.hlc !== message.hlc) await this.save(known, { ...known, hlc: message.hlc });
+      const isOfOtherAttempt = known.attempts !== undefined && compareHlc(known.hlc, message.hlc) < 0;
+      if (known.hlc !== message.hlc && !isOfOtherAttempt) await this.save(known, { ...known, hlc: message.hlc });
       return false;
     }
     const waiting = hasWaiting ? await this.rows.waiting(message.id) : { target: message.id, changes: [] };
     const earlier = known?.changes ?? waiting.changes;
     const first = message.closed ? undefined : firstAttemptOf(message);
     const twin = message.type === TEXT ? await this.twinOf(message, first, waiting) : undefined;
+    // A text has the place of its earliest attempt, whichever has come first.
+    const hlc = twin && compareHlc(twin.hlc, message.hlc) < 0 ? twin.hlc : message.hlc;
     if (twin && (message.closed || !twin.closed)) {
       await this.remove(message.id);
-      await this.saveText(twin, { ...twin, local: twin.local ?? message.local }, [message.id], earlier);
+      await this.saveText(twin, { ...twin, hlc, local: twin.local ?? message.local }, [message.id], earlier);
       return false;
     }
     if (twin) await this.remove(twin.id);
     if (waiting.changes.length > 0 || waiting.storedAs) await this.rows.putWaiting({ target: message.id, changes: [] });
     const isFirstFree = first && (twin || !(await this.rows.get(first)));
     const attempts = [...(isFirstFree ? [first] : []), ...(message.attempts ?? []).filter(id => id !== first)];
-    const next = { ...message, attempts: undefined, changes: undefined, ...(known && { late: known.late }) };
+    const next = { ...message, hlc, attempts: undefined, changes: undefined, ...(known && { late: known.late }) };
     const saved =
       message.type === TEXT
         ? await this.saveText(known, next, attempts, [...earlier, ...(twin?.changes ?? []), ...news])
