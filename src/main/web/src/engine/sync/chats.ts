@@ -172,9 +172,10 @@ export class Chats {
    * @param isRemoved false if the node has never heard of the membership
    */
   async refused({ id, derivedFrom }: Chat, isRemoved: boolean): Promise<void> {
+    const isOut = isRemoved && (await this.groups.confirmRemoval(id));
     await this.table.change(id, old => {
       if (!old?.role || old.derivedFrom?.all !== derivedFrom?.all) return old;
-      return isRemoved ? withoutRole(old) : { ...old, joinLost: true };
+      return isOut ? withoutRole(old) : { ...old, joinLost: true };
     });
   }
 

@@ -100,6 +100,9 @@ export class EventHandler {
       return;
     }
     if (!events.every(({ op_id }) => resolved(ops)?.counting.has(op_id))) await this.groups.refresh(id);
+    // While the node lacked an add of the user, it sent no events of the group.
+    if (events.some(({ op_id, op, target }) => op === 'add' && target === self && known.has(op_id)))
+      await this.tables.chat.change(id, old => old && withRecheck(old));
     const genuine = new Set(ops.map(({ op_id }) => op_id));
     const own = events.findLast(op => op.author === self && op.standing !== null && genuine.has(op.op_id));
     if (own) await this.chats.accept(id, own.hlc);

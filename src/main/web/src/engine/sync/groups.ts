@@ -1,11 +1,12 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../../model';
 import { keepValid } from '../base/pace';
-import { type GroupState, MAX_HEADS, type Op } from '../protocol/group';
+import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { isSigned } from '../protocol/rules/hand-back';
 import { MAX_OPS, resolved, withoutFlood } from '../protocol/rules/resolve';
-import { checkOp, signedOpOf, type WireOp } from '../protocol/wire';
+import { checkOp, require, signedOpOf, type WireOp } from '../protocol/wire';
 import type { Group } from '../store/documents';
+import { hasCode, isRemoval } from './node/problems';
 import type { Session } from './session';
 
 interface OpsPage {
@@ -74,6 +75,26 @@ export class Groups {
   async refresh(chat: ChatId): Promise<Group> {
     await this.fetching.get(chat)?.catch(() => undefined);
     return this.fetch(chat);
+  }
+
+  /**
+   * Whether a node is right that has just said that the user was removed. After a restore it may know an earlier removal,
+   * and lack the add that followed. Of a purged group it lacks all ops.
+   */
+  async confirmRemoval(chat: ChatId): Promise<boolean> {
+    const { api, self, store } = this.session;
+    const state = resolved((await store.tables.group.read(chat))?.ops ?? []);
+    const adds = state ? membershipsOf(state, self).flatMap(({ add, until }) => (until === undefined ? add : [])) : [];
+    if (!state || adds.length === 0) return true;
+    const asked = [state.create.op_id, ...adds.slice(-MAX_HEADS)];
+    const { ops: missing } = await api.post<{ ops: string[] }>('/records/missing', { ops: asked });
+    require(Array.isArray(missing), 'a list of ids');
+    if (missing.length > 0) return missing.includes(state.create.op_id);
+    // The add may have come back since the refusal.
+    return api.get(`/groups/${chat}/ops?limit=1`).then(
+      () => false,
+      e => (hasCode(e, 'not_member') ? isRemoval(e) : Promise.reject(e)),
+    );
   }
 
   private async fetchNew(chat: ChatId): Promise<Group> {

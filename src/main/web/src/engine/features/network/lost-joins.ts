@@ -42,7 +42,7 @@ export function watchLostJoins(
       await groups.refresh(id);
     } catch (e) {
       if (!hasCode(e, 'not_member')) throw e;
-      if (isRemoval(e)) await chat.change(id, old => old && withoutRole(old));
+      if (isRemoval(e) && (await groups.confirmRemoval(id))) await chat.change(id, old => old && withoutRole(old));
       else if (await rejoin(session, id)) await groups.refresh(id);
     }
   };
