@@ -8,7 +8,7 @@ import type { Chat, Outgoing } from '../../store/documents';
 import { bytesToSend, isEncrypted, needsUpload } from '../../store/messages/outgoing';
 import type { Sealer } from '../../sync/e2ee/sealer';
 import { ApiError } from '../../sync/node/api';
-import { hasCode, isTemporary, problemOf } from '../../sync/node/problems';
+import { hasCode, isRemoval, isTemporary, problemOf } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import { SMALL_FILE_BYTES } from './connections';
 import type { Encryptor } from './encryptor';
@@ -60,7 +60,8 @@ export class Uploads {
     const { outgoing, chat } = this.tables;
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
-      .filter(one => needsUpload(one) && !one.problem && !isHeld(chat.get(one.chat), one));
+      .filter(one => needsUpload(one) && !one.problem && !isHeld(chat.get(one.chat), one))
+      .filter(one => !chat.get(one.chat)?.joinLost);
     const due = this.parts.isLive.value && !this.isStopped ? waiting : [];
     for (const { id, stop } of this.running.values()) if (!due.some(one => one.id === id)) stop.abort();
     for (const one of due) if (!this.running.has(laneOf(one))) untracked(() => this.begin(one));
@@ -92,12 +93,20 @@ export class Uploads {
       } catch (e) {
         if (signal.aborted) return reportIfUnexpected(this.parts.session.env, e);
         const problem = this.problemOf(e);
-        const mayPass = hasCode(e, 'no_file', 'list_missing') ? restarts++ < RESTARTS : isTemporary(e);
+        const mayPass = hasCode(e, 'no_file', 'list_missing') ? restarts++ < RESTARTS : this.mayPass(e, problem, id);
         if (!mayPass || problem.code === 'node_full')
           return void (await outgoing.change(id, old => old && { ...old, problem }));
         await backOff(this.parts.session.env, failures, signal, e instanceof ApiError ? e.retryAfterMs : 0);
       }
     }
+  }
+
+  /** Like a text, a file waits for the right time, and for a node that has lost the user's join. */
+  private mayPass(e: unknown, { code }: Problem, id: string): boolean {
+    const { chat, outgoing } = this.tables;
+    const isMember = chat.at(outgoing.at(id).peek()?.chat ?? '').peek()?.role !== undefined;
+    const isJoinLost = (hasCode(e, 'not_member') && isMember) || (hasCode(e, 'not_invited') && !isRemoval(e));
+    return isTemporary(e) || code === 'clock' || isJoinLost;
   }
 
   private problemOf(e: unknown): Problem {

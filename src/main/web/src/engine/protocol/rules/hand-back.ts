@@ -26,7 +26,10 @@ export function opsToHandBack(
   const ends = new Set(state.grants.flatMap(({ endedBy }) => endedBy?.op_id ?? []));
   const lacking = ops.filter(isSigned).filter(({ op_id }) => missing.has(op_id));
   const wanted = lacking.filter(op => ends.has(op.op_id) || (state.counting.has(op.op_id) && (isAdmin || !isJoin(op))));
-  const ordered = withPast(wanted.sort((a, b) => a.ts - b.ts), new Map(lacking.map(op => [op.op_id, op])));
+  const ordered = withPast(
+    wanted.sort((a, b) => a.ts - b.ts),
+    new Map(lacking.map(op => [op.op_id, op])),
+  );
   // A join follows only its link's add, so it can wait for the first op that names it.
   const joins = new Map(ordered.filter(isJoin).map(op => [op.op_id, op]));
   const taken = (id: string): WireOp[] => {
