@@ -119,6 +119,8 @@ export class Outbox {
         if (pause !== undefined) return pause;
       }
     }
+    // The user may have deleted the message that had the problem.
+    if (this.ready.length === 0) this.board.report('outbox', undefined);
     return undefined;
   }
 
