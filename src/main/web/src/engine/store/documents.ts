@@ -212,6 +212,8 @@ export interface Chat {
   readonly joined?: string | undefined;
   /** The node has never heard of the membership that the ops on this device prove. */
   readonly joinLost?: boolean | undefined;
+  /** The user is back in the group. While she was out, she could not hand back what the node may have lost. */
+  readonly isHandBackDue?: true | undefined;
   /** In a group without history, when the user first joined. Earlier messages are not fetched. */
   readonly readableFrom?: Time | undefined;
   /** How many ops the group had when this document was derived from them, and how many of them counted. */

@@ -86,7 +86,11 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
     byLink: byLink || undefined,
     accepted: (chat.accepted && !isAgain) || addedBy === self,
     // The old read position can be in the future, if a sender's stamp was.
-    ...(isAgain && { rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)), untold: false }),
+    ...(isAgain && {
+      rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)),
+      untold: false,
+      isHandBackDue: true,
+    }),
   };
 }
 

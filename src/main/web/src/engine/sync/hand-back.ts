@@ -7,6 +7,7 @@ import { utf8 } from '../base/bytes';
 import { type Cancel, withJitter } from '../base/environment';
 import { reportIfUnexpected, tolerate } from '../base/errors';
 import { append, chunks } from '../base/lists';
+import { computedList } from '../base/signals';
 import { DAY, MINUTE } from '../base/time';
 import { filesOf, TEXT } from '../protocol/content';
 import type { FileItem } from '../protocol/files/item';
@@ -66,6 +67,9 @@ interface Scope {
 export class HandBack {
   private readonly jobs: ChatJobs;
   private readonly waiting: (() => void)[] = [];
+  private readonly rejoined = computedList(() =>
+    this.tables.chat.ids.value.filter(id => this.tables.chat.get(id)!.isHandBackDue),
+  );
   private pauseMs = FIRST_PAUSE_MS;
   private cancelCheck: Cancel | undefined;
 
@@ -77,7 +81,11 @@ export class HandBack {
     end: AbortSignal,
   ) {
     this.jobs = new ChatJobs(session, end, () => this.run());
-    end.addEventListener('abort', () => this.cancelCheck?.());
+    const stop = this.rejoined.subscribe(ids => ids.length > 0 && this.jobs.run(''));
+    end.addEventListener('abort', () => {
+      stop();
+      this.cancelCheck?.();
+    });
   }
 
   private get tables() {
@@ -115,7 +123,8 @@ export class HandBack {
     // The next connection runs it anyway.
     if (!node || (waiting.length === 0 && !this.board.isLive.peek())) return undefined;
     const began = env.now();
-    const scope = { since: node.checkedUpTo ?? 0, chats: new Set(node.unreturned) };
+    const rejoined = this.rejoined.peek();
+    const scope = { since: node.checkedUpTo ?? 0, chats: new Set([...(node.unreturned ?? []), ...rejoined]) };
     try {
       const refused = await this.returnOps(scope).finally(() => waiting.forEach(resolve => resolve()));
       await expireSigned(store.db, began + Math.min(0, this.session.api.clockErrorMs) - HAND_BACK_MS);
@@ -124,6 +133,7 @@ export class HandBack {
       await this.tables.node.change('current', old =>
         old && isSame(old) ? { ...old, checkedUpTo: began - OVERLAP_MS, unreturned } : old,
       );
+      for (const id of rejoined) await this.tables.chat.change(id, old => old && { ...old, isHandBackDue: undefined });
       if (unreturned.length === 0) return undefined;
     } catch (e) {
       if (e instanceof DOMException) throw e; // The device's storage has failed.
