@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.bus.PeerClocks;
+import dev.parley.bus.PeerCommand;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.http.push.PushNetwork;
@@ -91,12 +92,26 @@ final class SteeredNode {
       case "expire" -> Writers.expireNow(vertx);
       case "flood" ->
           Flood.store(vertx, node, Address.parse(words[1]), Long.parseLong(words[2])).await();
+      case "block" -> tellPeers(new PeerCommand.Block(words[1]));
+      case "unblock" -> tellPeers(new PeerCommand.Unblock(words[1]));
+      case "dial" -> dial(words[1]);
       case "digest" -> {
         return digest();
       }
       default -> throw new IllegalArgumentException("unknown command " + words[0]);
     }
     return "done";
+  }
+
+  /** Dials a peer at once. A bootstrap peer that is new has no backoff. */
+  private void dial(String address) {
+    String peer = address.substring(address.lastIndexOf('/') + 1);
+    tellPeers(new PeerCommand.RemoveBootstrap(peer));
+    tellPeers(new PeerCommand.AddBootstrap(address));
+  }
+
+  private void tellPeers(PeerCommand command) {
+    vertx.eventBus().request(node.addresses().peers(), command).await();
   }
 
   /** The roots of the Merkle trees of all domains. */

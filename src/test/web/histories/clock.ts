@@ -1,0 +1,92 @@
+/** The time of a history. It passes as real time does, and skips ahead whenever the devices only wait for timers. */
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Cancel } from 'engine/base/environment';
+import { WAIT_MS } from '../wait.mjs';
+
+export const SECOND = 1_000;
+export const MINUTE = 60 * SECOND;
+
+const POLL_MS = 2;
+/** How much time `finish` skips at most. */
+const PATIENCE_MS = 15 * MINUTE;
+
+export class Clock {
+  /** They are called after each skip, before any timer runs. */
+  readonly onSkip = new Set<() => void>();
+  private aheadMs = 0;
+  private readonly timers = new Set<{ due: number; run: () => void }>();
+  private nextDue = Infinity;
+  private readonly ticker = setInterval(() => this.runTimers(), 2 * POLL_MS);
+  private begun = 0;
+  private ended = 0;
+
+  constructor(private readonly moveNodes: (aheadMs: number) => Promise<unknown>) {}
+
+  now = (): number => Date.now() + this.aheadMs;
+
+  monotonic = (): number => performance.now() + this.aheadMs;
+
+  after(ms: number, run: () => void): Cancel {
+    const timer = { due: this.monotonic() + ms, run };
+    this.timers.add(timer);
+    this.nextDue = Math.min(this.nextDue, timer.due);
+    return () => this.timers.delete(timer);
+  }
+
+  private runTimers(): void {
+    const now = this.monotonic();
+    if (now < this.nextDue) return;
+    this.nextDue = Infinity;
+    for (const timer of [...this.timers].sort((a, b) => a.due - b.due)) {
+      if (timer.due > now) this.nextDue = Math.min(this.nextDue, timer.due);
+      else if (this.timers.delete(timer)) timer.run();
+    }
+  }
+
+  /** Counts a request or a transaction as running, until the returned function is called. */
+  begin(): () => void {
+    this.begun++;
+    return () => void this.ended++;
+  }
+
+  /** Resolves when no device has a request or a transaction running, or when `isEnough`. */
+  async quiet(isEnough = () => false): Promise<void> {
+    const deadline = performance.now() + WAIT_MS;
+    for (let before = -1; before !== this.begun && !isEnough();) {
+      if (performance.now() > deadline) throw new Error('the devices never come to rest');
+      before = this.ended;
+      await pause(POLL_MS);
+      await new Promise(setImmediate);
+    }
+  }
+
+  /** Moves the clocks of all nodes and devices, and runs the timers that are due then. */
+  async skip(ms: number): Promise<void> {
+    await this.moveNodes(this.aheadMs + ms);
+    this.aheadMs += ms;
+    this.onSkip.forEach(listener => listener());
+    await new Promise(setImmediate);
+    this.runTimers();
+  }
+
+  /** Awaits work that may wait for timers. */
+  async finish<T>(work: Promise<T>): Promise<T> {
+    let isDone = false;
+    const done = work.then(
+      () => (isDone = true),
+      () => (isDone = true),
+    );
+    for (let skipped = 0; ;) {
+      await Promise.race([done, this.quiet(() => isDone)]);
+      if (isDone) return work;
+      if (skipped > PATIENCE_MS) throw new Error('an action never ends');
+      const step = Math.min(SECOND / 4 + skipped / 4, 15 * SECOND);
+      skipped += step;
+      await this.skip(Math.round(step));
+    }
+  }
+
+  stop(): void {
+    clearInterval(this.ticker);
+  }
+}

@@ -1,0 +1,30 @@
+/** Choices that follow from a seed. */
+import { createHash } from 'node:crypto';
+
+/** Things that can happen, by name. Each has a weight. */
+export type Table<T> = Readonly<Record<string, readonly [weight: number, entry: T]>>;
+
+export class Dice {
+  private throws = 0;
+
+  constructor(private readonly seed: string) {}
+
+  /** From 0 to below `limit`. */
+  below(limit: number): number {
+    return createHash('sha256').update(`${this.seed} ${this.throws++}`).digest().readUInt32BE() % limit;
+  }
+
+  oneIn(count: number): boolean {
+    return this.below(count) === 0;
+  }
+
+  pick<T>(items: readonly T[]): T | undefined {
+    return items[this.below(items.length)];
+  }
+
+  pickFrom<T>(table: Table<T>, weights: Readonly<Record<string, number>> = {}): T {
+    return this.pick(
+      Object.entries(table).flatMap(([name, [weight, entry]]) => Array<T>(weights[name] ?? weight).fill(entry)),
+    )!;
+  }
+}

@@ -1,0 +1,45 @@
+/** The page's engine as a function of its globals, so that each tab has its own network, disk and neighbours. */
+import 'fake-indexeddb/auto';
+import { setMaxListeners } from 'node:events';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { compileFunction } from 'node:vm';
+import type { openParley } from 'engine/index';
+import { secp256k1 } from './signatures';
+
+declare const SOURCES: string;
+
+const NAMES = ['fetch', 'indexedDB', 'BroadcastChannel', 'navigator', 'addEventListener'] as const;
+
+export type Globals = Record<(typeof NAMES)[number], unknown>;
+
+// Many parts of the engine listen for its end.
+setMaxListeners(50);
+
+const entry = join(SOURCES, 'engine/index.ts');
+const require = createRequire(entry);
+const { outputFiles } = require('esbuild').buildSync({
+  entryPoints: [entry],
+  bundle: true,
+  write: false,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node20',
+  supported: { 'dynamic-import': false },
+  // All tabs share these, with their precomputed tables.
+  external: ['@noble/*', '@scure/*', '@panva/*', '@preact/*', 'hpke'],
+  logLevel: 'error',
+});
+
+/** Stack traces name the lines of this text. */
+export const ENGINE: string = outputFiles[0].text;
+
+const run = compileFunction(ENGINE, ['module', 'require', 'globalThis', ...NAMES], { filename: 'engine.js' });
+
+const libraries = (name: string) => (name === '@noble/curves/secp256k1.js' ? { secp256k1 } : require(name));
+
+export function engineWith(globals: Globals): typeof openParley {
+  const module = { exports: {} as { openParley: typeof openParley } };
+  run(module, libraries, globals, ...NAMES.map(name => globals[name]));
+  return module.exports.openParley;
+}

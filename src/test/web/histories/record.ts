@@ -1,0 +1,165 @@
+/** The judge's own record of what people did, and of what the nodes have lost. All times are those of the nodes. */
+import type { Address, ChatId, Time } from 'model';
+import type { Node } from '../nodes.mjs';
+import type { Device } from './device';
+
+export interface Person {
+  readonly name: string;
+  readonly devices: Device[];
+  address: Address;
+  recoveryWords: string;
+  /** The removal from the network, once an admin has tried it. Nobody comes back from that. */
+  removal?: Change;
+  /** Whether the last verdict found the person out of the network. */
+  isOut?: boolean;
+}
+
+export interface Moment {
+  readonly round: number;
+  readonly time: Time;
+}
+
+/** A node has lost what it had got after `since`. */
+export interface Loss extends Moment {
+  readonly node: Node;
+  readonly since: Moment;
+}
+
+/** Something that a user did in a chat. */
+export interface Deed extends Moment {
+  readonly device: Device;
+  /** The members that the device showed then. */
+  readonly shown: ReadonlySet<Address>;
+  /** Set if the engine said that it was done. After a refusal or a kill it may have been done all the same. */
+  done?: { readonly time: Time; readonly node: Node };
+}
+
+/** Somebody comes into a chat, or goes. */
+export interface Change extends Deed {
+  readonly person: Person;
+  readonly isIn: boolean;
+}
+
+/** A new value of something that has one value at a time: the words of a text, a person's reaction, a title. */
+export interface Update extends Deed {
+  readonly value: string;
+  /** The value that the device showed then. */
+  readonly replaces: string;
+}
+
+export interface Text extends Deed {
+  readonly room: Room;
+  /** Its words, which no other text has. Its edits begin with them. */
+  readonly name: string;
+  readonly replyTo: Text | undefined;
+  readonly file: string | undefined;
+  /** Whether the device showed a timer for the chat. */
+  readonly hadTimer: boolean;
+  readonly edits: Update[];
+  readonly reactions: Update[];
+  readonly deletes: Deed[];
+  /** The times that devices show for it. A text that was sent twice has two. */
+  readonly stamps: Set<Time>;
+  /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */
+  disappears?: Time;
+}
+
+/** A dialog or a group. */
+export interface Room {
+  readonly id: ChatId;
+  readonly name: string;
+  /** Only a group has one, who never leaves it. */
+  readonly admin?: Person;
+  readonly hasHistory: boolean;
+  /** Who was in it when each round began. */
+  readonly members: Map<number, ReadonlySet<Person>>;
+  readonly changes: Change[];
+  readonly titles: Update[];
+  /** When somebody first tried to set a timer. */
+  timerSince?: Time;
+  link?: string;
+}
+
+/** `either`: the record allows both. */
+export type Standing = 'in' | 'out' | 'either';
+
+export class Chronicle {
+  /** A round ends with a verdict. Then all nodes and devices know all that has happened. */
+  round = 0;
+  readonly people: Person[] = [];
+  readonly rooms: Room[] = [];
+  readonly texts = new Map<string, Text>();
+  readonly losses: Loss[] = [];
+  private readonly stampedBy = new Map<string, Node>();
+
+  /** Notes that a node has taken a message. */
+  stamped(author: Person, hlc: string, node: Node): void {
+    const key = `${author.name} ${BigInt(hlc) >> 16n}`;
+    if (!this.stampedBy.has(key)) this.stampedBy.set(key, node);
+  }
+
+  private nodeOf({ device }: Deed, stamp: Time): Node | undefined {
+    return this.stampedBy.get(`${device.person.name} ${stamp}`);
+  }
+
+  wasIn(room: Room, person: Person, round = this.round): boolean {
+    return room.members.get(round)?.has(person) ?? false;
+  }
+
+  changesOf(room: Room, person: Person, round = this.round): Change[] {
+    return room.changes.filter(change => change.person === person && change.round === round);
+  }
+
+  /** Whether a node has taken all these changes, one after the other, and still had them at `time`. */
+  private wereAt(node: Node | undefined, changes: readonly Change[], time: Time): boolean {
+    return (
+      changes.every(({ done }) => done && done.node === node && done.time < time) &&
+      !this.losses.some(loss => loss.node === node && loss.time >= changes[0]!.time && loss.time <= time)
+    );
+  }
+
+  /** Whether a person must be in a chat when this round ends. Of changes at two nodes, either may win. */
+  outcome(room: Room, person: Person): Standing {
+    const changes = this.changesOf(room, person);
+    const last = changes.at(-1);
+    if (!last) return this.wasIn(room, person) ? 'in' : 'out';
+    const isSure = last.done && (changes.length === 1 || this.wereAt(last.done.node, changes, last.done.time + 1));
+    return isSure ? (last.isIn ? 'in' : 'out') : 'either';
+  }
+
+  /**
+   * Whether the writer of a message has counted a person as a reader. She knows of a change if her device showed it, or
+   * if the node that took the message had it, since that node refuses a message for other readers.
+   */
+  standing(room: Room, person: Person, deed: Deed, stamps: Iterable<Time> = []): Standing {
+    const all = new Set([...stamps].map(stamp => this.standingAt(room, person, deed, stamp)));
+    if (all.size === 0) return this.standingAt(room, person, deed, Infinity);
+    return all.size === 1 ? [...all][0]! : 'either';
+  }
+
+  private standingAt(room: Room, person: Person, deed: Deed, stamp: Time): Standing {
+    const wasIn = this.wasIn(room, person, deed.round);
+    const isShown = deed.shown.has(person.address);
+    const changes = this.changesOf(room, person, deed.round).filter(({ time }) => time <= stamp);
+    const last = changes.at(-1);
+    if (!last) {
+      // A new device knows only what its node has.
+      const isMisled = deed.device.round === deed.round && this.losses.some(({ round }) => round === deed.round);
+      return isMisled && isShown !== wasIn ? 'either' : wasIn ? 'in' : 'out';
+    }
+    const wasSeen = changes.length === 1 && last.time < deed.time && isShown === last.isIn && isShown !== wasIn;
+    if (!wasSeen && !this.wereAt(this.nodeOf(deed, stamp), changes, stamp)) return 'either';
+    return last.isIn ? 'in' : 'out';
+  }
+
+  /** Whether all nodes may have lost a message. Until its round has ended, only the node that took it surely has it. */
+  mayBeLost(deed: Deed, nodes: readonly Node[], stamps: Iterable<Time> = []): boolean {
+    const losses = this.losses.filter(({ time }) => time >= deed.time);
+    const first = Math.min(...stamps);
+    const took = this.nodeOf(deed, first);
+    const atOnce = losses.some(
+      ({ node, since, round }) => round === deed.round && (took ?? node) === node && since.time <= first,
+    );
+    return atOnce || nodes.every(node => losses.some(loss => loss.node === node && loss.since.round <= deed.round));
+  }
+}

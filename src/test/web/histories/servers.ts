@@ -1,0 +1,134 @@
+/** The nodes of a history, and what can go wrong with them. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { directory, Node, privateNetwork, quickCommand } from '../nodes.mjs';
+import { until } from '../wait.mjs';
+import { SECOND } from './clock';
+import type { Moment } from './record';
+import type { World } from './world';
+
+/** Nodes leave the records of the last ten seconds to gossip. */
+const LIVE_EDGE_MS = 11 * SECOND;
+
+export class Servers {
+  readonly nodes: Node[];
+  /** When a node last stored something. */
+  lastWrite = 0;
+  /** They reach no other node. */
+  readonly isolated = new Set<Node>();
+  /** They reach nobody, so they might as well be off. */
+  private readonly down = new Set<Node>();
+  private readonly backups = new Map<Node, { folder: string; since: Moment }>();
+  private readonly folder = mkdtempSync(join(directory, 'history-'));
+
+  constructor(
+    private readonly world: World,
+    count: number,
+  ) {
+    this.nodes = ['A', 'B', 'C'].slice(0, count).map(name => {
+      const data = join(this.folder, name);
+      const settings = { PARLEY_DATA: data, PARLEY_P2P_SYNC_INTERVAL: '1s', PARLEY_STORE_DURABILITY: 'never' };
+      return Object.assign(new Node(name, settings), { data });
+    });
+  }
+
+  async start(): Promise<void> {
+    await privateNetwork(...this.nodes);
+    for (const node of this.nodes) Reflect.deleteProperty(node.keepPorts().settings, 'PARLEY_JOIN');
+    this.lastWrite = this.world.clock.now();
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.nodes.map(node => node.stop()));
+    rmSync(this.folder, { recursive: true });
+  }
+
+  at(url: string): Node {
+    return this.nodes.find(node => url.startsWith(node.url))!;
+  }
+
+  isReachable(node: Node): boolean {
+    return !this.down.has(node);
+  }
+
+  /** Whether another node is reachable. */
+  canSpare(node: Node): boolean {
+    return this.nodes.some(other => other !== node && this.isReachable(other));
+  }
+
+  /** Cuts a node off from the other nodes. Its users still reach it. */
+  async isolate(node: Node): Promise<void> {
+    this.world.tell(`node ${node.name} loses the other nodes`);
+    this.isolated.add(node);
+    await this.link(node);
+  }
+
+  async takeDown(node: Node): Promise<void> {
+    this.world.tell(`node ${node.name} goes away`);
+    this.down.add(node);
+    this.isolated.add(node);
+    for (const { streams } of this.world.devices.flatMap(device => device.tabs))
+      streams.forEach(stream => stream.node === node.name && stream.cut());
+    await this.link(node);
+  }
+
+  async bringBack(node: Node): Promise<void> {
+    if (!this.isolated.delete(node)) return;
+    this.world.tell(`node ${node.name} is reachable for all again`);
+    this.down.delete(node);
+    await this.link(node);
+  }
+
+  async backUp(node: Node): Promise<void> {
+    this.world.tell(`node ${node.name} is backed up`);
+    const backup = { folder: mkdtempSync(join(this.folder, 'backup-')), since: this.world.moment };
+    await quickCommand(['backup', '--data', node.data, '--to', backup.folder]);
+    this.backups.set(node, backup);
+  }
+
+  restore(node: Node): Promise<void> {
+    const { folder, since } = this.backups.get(node)!;
+    return this.lose(node, since, 'is restored from its last backup', async () => {
+      rmSync(node.data, { recursive: true });
+      await quickCommand(['restore', '--from', folder, '--data', node.data]);
+    });
+  }
+
+  /** The node keeps its key, and starts without any record. */
+  loseDisk(node: Node): Promise<void> {
+    return this.lose(node, { round: 0, time: 0 }, 'loses its database', async () =>
+      rmSync(join(node.data, 'db'), { recursive: true }),
+    );
+  }
+
+  private async lose(node: Node, since: Moment, what: string, change: () => Promise<void>): Promise<void> {
+    this.world.tell(`node ${node.name} ${what}`);
+    await node.stop();
+    this.world.record.losses.push({ node, since, ...this.world.moment });
+    await change();
+    await node.start();
+    this.lastWrite = this.world.clock.now();
+    await this.link(node);
+  }
+
+  /** Blocks or connects a node and each of the others, by what is isolated now. */
+  private async link(node: Node): Promise<void> {
+    const idOf = ({ peerAddress }: Node) => peerAddress.split('/p2p/')[1];
+    for (const other of this.nodes.filter(one => one !== node)) {
+      const command = this.isolated.has(node) || this.isolated.has(other) ? 'block' : 'unblock';
+      await Promise.all([node.ask(command, idOf(other)), other.ask(command, idOf(node))]);
+      if (command === 'unblock') await node.ask('dial', other.peerAddress);
+    }
+  }
+
+  /** Waits until the nodes that reach each other hold the same records. */
+  async converge(): Promise<void> {
+    const { clock } = this.world;
+    const linked = this.nodes.filter(node => !this.isolated.has(node));
+    await until(async () => {
+      if (new Set(await Promise.all(linked.map(node => node.ask('digest')))).size <= 1) return true;
+      if (clock.now() - this.lastWrite < LIVE_EDGE_MS) await clock.skip(LIVE_EDGE_MS);
+      return false;
+    }, 'the same records at all nodes');
+  }
+}

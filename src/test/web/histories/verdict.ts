@@ -1,0 +1,256 @@
+/** Compares what each device shows with what was promised. */
+import { inspect } from 'node:util';
+import type { Message } from 'model';
+import { MINUTE } from './clock';
+import { nameIn, reactionIn } from './deeds';
+import type { Device } from './device';
+import { type Excuse, isSent, possibleValues, Promised } from './promise';
+import type { Deed, Person, Room, Text } from './record';
+import { type View, viewOf } from './view';
+import type { About, World } from './world';
+
+export interface Finding extends About {
+  readonly kind: 'lost' | 'doubled' | 'unreadable' | 'different' | 'leaked' | 'stuck' | 'list' | 'error';
+  readonly what: string;
+}
+
+export interface Verdict {
+  readonly findings: Finding[];
+  /** The names of the texts that some member's device lacks, or shows without a change, by an exception. */
+  readonly exceptions: Map<Excuse, Set<string>>;
+  /** How many times a device showed a text. */
+  deliveries: number;
+  readonly members: Map<Room, Set<Person>>;
+  readonly views: View[];
+}
+
+export async function verdictOn(world: World): Promise<Verdict> {
+  const verdict: Verdict = { findings: [], exceptions: new Map(), deliveries: 0, members: new Map(), views: [] };
+  await Promise.all(
+    world.devices.map(async device => {
+      for (const room of world.record.rooms) verdict.views.push(await viewOf(device, room));
+    }),
+  );
+  for (const { device, error } of world.errors) verdict.findings.push({ kind: 'error', device, what: inspect(error) });
+  for (const device of world.devices) checkStanding(device, verdict);
+  for (const room of world.record.rooms) new RoomVerdict(world, room, verdict).check();
+  return verdict;
+}
+
+/** A device is connected and has no problem, unless it says rightly that its user was removed. */
+function checkStanding(device: Device, { findings }: Verdict): void {
+  const { person, parley } = device;
+  const problems = parley.problems.value;
+  const isRemoved = problems.some(one => one.code === 'not_invited' && one.removed);
+  if (device === person.devices[0]) person.isOut = person.removal && (person.removal.done !== undefined || isRemoved);
+  if (person.isOut ? isRemoved : device.isLive && problems.length === 0) return;
+  const what = `it is ${parley.connection.value.state}, with the problems ${JSON.stringify(problems)}`;
+  findings.push({ kind: 'stuck', device, what: person.isOut ? `its user was removed, but ${what}` : what });
+}
+
+class RoomVerdict {
+  private readonly views: View[];
+  private readonly texts: Text[];
+  /** The view of the group's admin, with which the others must agree. */
+  private readonly admins: View | undefined;
+  private readonly members: Set<Person>;
+  private readonly promised: Promised;
+
+  constructor(
+    private readonly world: World,
+    private readonly room: Room,
+    private readonly verdict: Verdict,
+  ) {
+    const { people, texts } = world.record;
+    this.views = verdict.views.filter(view => view.room === room);
+    this.texts = [...texts.values()].filter(text => text.room === room);
+    this.admins = this.views.find(view => view.device === room.admin?.devices[0]);
+    const isListed = (one: Person) => this.admins?.members.includes(one.address) ?? room.members.get(0)!.has(one);
+    this.members = new Set(people.filter(person => isListed(person) && !person.isOut));
+    this.promised = new Promised(world, room, this.members, this.views);
+    verdict.members.set(room, this.members);
+  }
+
+  private find(kind: Finding['kind'], { device }: View, what: string, text?: Text): void {
+    this.verdict.findings.push({ kind, device, room: this.room, text, what });
+  }
+
+  private except(excuse: Excuse, { name }: Text): void {
+    const { exceptions } = this.verdict;
+    if (excuse === 'it was never shown as sent' || excuse === 'it was written for others') return;
+    exceptions.set(excuse, (exceptions.get(excuse) ?? new Set<string>()).add(name));
+  }
+
+  check(): void {
+    const ofMembers = this.views.filter(view => this.members.has(view.device.person));
+    if (this.admins) this.checkGroup(this.admins);
+    for (const text of this.texts) {
+      for (const message of this.views.flatMap(view => view.texts.get(text.name) ?? []).filter(isSent)) {
+        text.stamps.add(message.time);
+        text.disappears = Math.min(text.disappears ?? Infinity, message.disappears ?? Infinity);
+      }
+      for (const view of this.views) this.checkCopies(text, view);
+      for (const view of ofMembers) this.checkText(text, view);
+      this.checkAgreement(text, ofMembers);
+    }
+    for (const view of ofMembers) {
+      this.checkPlaceholders(view);
+      this.checkRow(view);
+    }
+  }
+
+  private checkGroup(admins: View): void {
+    const { record } = this.world;
+    const { room, members } = this;
+    const namesIn = (view: View) =>
+      view.members.map(one => record.people.find(({ address }) => address === one)?.name).sort();
+    for (const person of record.people.filter(({ isOut }) => !isOut)) {
+      const outcome = record.outcome(room, person);
+      if (outcome === (members.has(person) ? 'out' : 'in'))
+        this.find('different', admins, `${person.name} should be ${outcome}`);
+    }
+    const title = admins.row?.title ?? '';
+    if (!possibleValues(room.name, room.titles, ({ done }) => done !== undefined).includes(title))
+      this.find('different', admins, `the title is "${title}"`);
+    for (const view of this.views.filter(({ device }) => !device.person.isOut)) {
+      const isMember = members.has(view.device.person);
+      if (isMember !== Boolean(view.row?.role)) this.find('different', view, `its user's role is ${view.row?.role}`);
+      else if (isMember && `${view.members} ${view.row!.title}` !== `${admins.members} ${title}`)
+        this.find(
+          'different',
+          view,
+          `it shows "${view.row!.title}" with ${namesIn(view)}, the admin "${title}" with ${namesIn(admins)}`,
+        );
+    }
+  }
+
+  /** What holds for every device, also for those of former members. */
+  private checkCopies(text: Text, view: View): void {
+    const copies = view.texts.get(text.name) ?? [];
+    if (copies.length > 1) this.find('doubled', view, `it shows ${text.name} ${copies.length} times`, text);
+    if (copies.length > 0 && this.promised.isForbidden(text, view.device.person))
+      this.find('leaked', view, `it shows ${text.name}, which was not written for its user`, text);
+  }
+
+  private checkText(text: Text, view: View): void {
+    const { promised, world } = this;
+    const { person } = view.device;
+    const [message] = view.texts.get(text.name) ?? [];
+    if (!message) {
+      if (text.deletes.length > 0) return;
+      const excuse = promised.excuse(text, person);
+      if (excuse) return this.except(excuse, text);
+      const isClosed = view.messages.some(({ content, time }) => content.type === 'closed' && text.stamps.has(time));
+      return this.find(isClosed ? 'unreadable' : 'lost', view, `it does not show ${text.name}`, text);
+    }
+    this.verdict.deliveries++;
+    if (this.isStuck(text, message))
+      this.find('stuck', view, `${text.name} is ${JSON.stringify(message.delivery)}`, text);
+    if (!isSent(message) || message.content.type !== 'text') return;
+
+    const differs = (what: string) => this.find('different', view, `${text.name} ${what}`, text);
+    const mustCount = (change: Deed) => !promised.excuseOfChange(change, text, person);
+    const { text: words, replyTo: quote } = message.content;
+    if (text.deletes.some(mustCount)) differs('was deleted, but is shown');
+    if (!possibleValues(text.name, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
+    for (const other of world.record.people) {
+      const emoji = reactionIn(world, message, other);
+      const reactions = text.reactions.filter(({ device }) => device.person === other);
+      if (!possibleValues('', reactions, mustCount).includes(emoji))
+        differs(`has the reaction "${emoji}" of ${other.name}`);
+    }
+    const isQuoted = text.replyTo && view.texts.get(text.replyTo.name)?.some(isSent);
+    if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quote!.text.split(' ')[0] !== text.replyTo!.name))
+      differs(`quotes ${JSON.stringify(quote)}`);
+    const end = message.disappears ?? Infinity;
+    if (end < world.clock.now() - MINUTE || (end === Infinity && (text.hadTimer || text.disappears !== Infinity)))
+      differs('does not disappear');
+    if (view.files.get(text.name) !== text.file) {
+      if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
+      else this.find('unreadable', view, `the file of ${text.name} is ${view.files.get(text.name)}`, text);
+    }
+  }
+
+  private isStuck(text: Text, { delivery }: Message): boolean {
+    if (delivery?.state === 'lost') return !this.promised.isLostForGood(text);
+    if (delivery?.state !== 'failed') return delivery?.state === 'waiting' || delivery?.state === 'sending';
+    // The tab was killed before it had encrypted the file.
+    if (delivery.problem.code === 'file_lost' && text.stamps.size === 0) return false;
+    return [text, ...text.edits, ...text.deletes].every(deed => this.promised.wasAllowed(deed));
+  }
+
+  /** Where the record allows several outcomes, all devices for which no exception holds must show the same. */
+  private checkAgreement(text: Text, views: readonly View[]): void {
+    const { promised } = this;
+    // The first attempt of a text that was sent twice gives it its place, but nobody can hand that back.
+    const hasOnePlace =
+      text.stamps.size === 1 || !this.world.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
+    const faceOf = ({ content, time, reactions = [] }: Message) =>
+      [
+        content.type === 'text' && content.text,
+        hasOnePlace ? `at ${time}` : '',
+        ...reactions.map(({ emoji, count }) => emoji + count).sort(),
+      ].join(' ');
+    const faces = views.flatMap(view => {
+      const [message] = view.texts.get(text.name) ?? [];
+      const { person } = view.device;
+      if (message ? message.delivery?.state === 'failed' : promised.excuse(text, person) || !text.deletes[0]) return [];
+      const excuse = [...text.edits, ...text.reactions, ...text.deletes]
+        .map(change => promised.excuseOfChange(change, text, person))
+        .concat(text.stamps.size > 1 ? promised.excuse(text, person) : undefined)
+        .find(one => one && one !== 'it was never shown as sent' && one !== 'its author was no member');
+      return { view, excuse, face: message ? faceOf(message) : 'deleted' };
+    });
+    const model = faces.find(({ excuse }) => !excuse) ?? faces[0];
+    for (const { view, excuse, face } of faces.filter(one => one.face !== model!.face)) {
+      if (excuse) this.except(excuse, text);
+      else this.find('different', view, `it shows "${face}", but ${model!.view.device.name} "${model!.face}"`, text);
+    }
+  }
+
+  /** A line in the place of a text needs a text that explains it. */
+  private checkPlaceholders(view: View): void {
+    for (const author of this.world.record.people) {
+      const texts = this.texts.filter(({ device }) => device.person === author);
+      const lines = (...types: string[]) =>
+        view.messages.filter(one => one.author.address === author.address && types.includes(one.content.type)).length;
+      const gone = texts.filter(({ name }) => !view.texts.has(name));
+      if (lines('deleted') > gone.filter(({ deletes }) => deletes.length > 0).length)
+        this.find('doubled', view, `it shows ${lines('deleted')} deleted texts of ${author.name}`);
+      const excused = (text: Text) => this.promised.excuse(text, view.device.person) !== undefined;
+      if (lines('closed') > texts.filter(excused).length || lines('missing') > gone.filter(excused).length)
+        this.find(
+          'unreadable',
+          view,
+          `it shows ${lines('closed')} closed and ${lines('missing')} missing texts of ${author.name}`,
+        );
+    }
+  }
+
+  /** The row in the list agrees with the chat. Everybody has read everything when the round began. */
+  private checkRow(view: View): void {
+    const { row, messages, device } = view;
+    if (!row) return;
+    const { record } = this.world;
+    const isAfterJoin = (text: Text) =>
+      !this.room.changes.some(one => one.person === device.person && one.time > text.time - MINUTE);
+    const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
+    const lastText = last && record.texts.get(nameIn(last) ?? '');
+    const [shown, previewed] = [last, row.last].map(one => one?.content.type === 'text' && one.content.text);
+    const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
+    if (shown !== previewed && (previewed || mustBePreviewed) && !(lastText && this.promised.hasDisappeared(lastText)))
+      this.find(
+        'list',
+        view,
+        `the preview is ${JSON.stringify(row.last?.content)}, the last text "${shown}"`,
+        lastText,
+      );
+
+    const news = this.texts.filter(text => text.round === record.round && text.device.person !== device.person);
+    const least = news.filter(text => view.texts.has(text.name) && isAfterJoin(text)).length;
+    const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
+    const most = Math.min(lines.length, device.round === record.round ? Infinity : news.length);
+    if ((row.unread < least && !row.unreadCapped) || row.unread > most)
+      this.find('list', view, `it counts ${row.unread} unread texts, and not ${least} to ${most}`);
+  }
+}

@@ -1,0 +1,92 @@
+/** The requests of a tab. They cost a fraction of the CPU time that the `fetch` of Node.js takes. */
+import { Agent, type IncomingMessage, request as httpRequest } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import type { Tab } from './tab';
+
+export interface Request {
+  readonly tab: Tab;
+  readonly url: string;
+  readonly init: RequestInit;
+  /** Such as `GET /events`. */
+  readonly line: string;
+}
+
+/** Stands between a device and the nodes. It may pass a request on, and answer as it likes. */
+export type Filter = (request: Request, pass: () => Promise<Response>) => Promise<Response>;
+
+/** A request that may store a record. */
+export const WRITE = /^(PUT|DELETE|POST) (?!\/compare|\/records\/missing|\/identities|.*\/typing)/;
+export const MESSAGE = /^POST .*\/messages$/;
+
+export const loseAnswer: Filter = async (_, pass) => {
+  await (await pass()).body?.cancel();
+  throw new TypeError('fetch failed');
+};
+
+export const killBeforeAnswer: Filter = ({ tab }, pass) => pass().finally(() => tab.device.kill());
+
+export const badGateway: Filter = async () => new Response('Bad Gateway', { status: 502 });
+
+const agent = new Agent({ keepAlive: true, timeout: 10_000 });
+
+export async function send({ tab, url, init, line }: Request): Promise<Response> {
+  const { world, name, person } = tab.device;
+  const node = world.servers.at(url);
+  const trace = (result: string) => world.trace(`${name} at ${node.name}: ${line}${new URL(url).search} ${result}`);
+  const end = world.clock.begin();
+  try {
+    const answer = await exchange(url, init);
+    const head = { status: answer.statusCode!, headers: answer.headers as Record<string, string> };
+    if (line === 'GET /events' && head.status === 200)
+      return (trace('200'), new Response(streamOf(answer, tab, url), head));
+    const body = await buffer(answer);
+    const isWrite = WRITE.test(line);
+    trace(
+      `${head.status} ${isWrite || head.status >= 400 || line.includes('/records') ? body.subarray(0, 400).toString() : ''}`,
+    );
+    if (isWrite && head.status < 300) world.servers.lastWrite = world.clock.now();
+    if (MESSAGE.test(line) && head.status < 300) world.record.stamped(person, JSON.parse(body.toString()).hlc, node);
+    return new Response(body.length > 0 ? (body as BodyInit) : null, head);
+  } catch (cause) {
+    trace(String(cause));
+    throw new TypeError('fetch failed', { cause });
+  } finally {
+    end();
+  }
+}
+
+function exchange(url: string, { method, headers, body, signal }: RequestInit): Promise<IncomingMessage> {
+  signal?.throwIfAborted();
+  return new Promise((resolve, reject) => {
+    const request = httpRequest(url, { method, headers: headers as Record<string, string>, agent }, resolve);
+    const abort = () => request.destroy(new Error('aborted'));
+    signal?.addEventListener('abort', abort);
+    request.on('error', reject).on('close', () => signal?.removeEventListener('abort', abort));
+    request.end(body ?? undefined);
+  });
+}
+
+/** An empty chunk after each skip of the clock stands for the comments that the node would have sent meanwhile. */
+function streamOf(answer: IncomingMessage, tab: Tab, url: string): ReadableStream<Uint8Array> {
+  const { clock, servers } = tab.device.world;
+  const stream = { node: servers.at(url).name, cut: () => void answer.destroy() };
+  return new ReadableStream({
+    start(controller) {
+      const pass = (chunk = new Uint8Array()) => {
+        if (answer.destroyed) return;
+        clock.begin()();
+        controller.enqueue(chunk);
+      };
+      clock.onSkip.add(pass);
+      tab.streams.add(stream);
+      answer.on('data', pass).on('error', () => undefined);
+      answer.on('close', () => {
+        clock.onSkip.delete(pass);
+        tab.streams.delete(stream);
+        if (!tab.isDead) controller.error(new TypeError('terminated'));
+      });
+      if (tab.isDead || !tab.device.isOnline || !servers.isReachable(servers.at(url))) stream.cut();
+    },
+    cancel: stream.cut,
+  });
+}

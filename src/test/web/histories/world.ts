@@ -1,0 +1,92 @@
+/** Nodes, people and their devices, with one clock and one story. */
+import { Clock, SECOND } from './clock';
+import type { Device } from './device';
+import { Chronicle, type Moment, type Room, type Text } from './record';
+import { Servers } from './servers';
+import type { Filter } from './wire';
+
+/** What a line of the story concerns. A line about nothing concerns everybody. */
+export interface About {
+  readonly device?: Device | undefined;
+  readonly room?: Room | undefined;
+  readonly text?: Text | undefined;
+}
+
+const STEP_MS = 30 * SECOND;
+/** Then `settle` gives up, and the verdict says what is wrong. */
+const MAX_STEPS = 20;
+
+export class World {
+  readonly record = new Chronicle();
+  readonly servers: Servers;
+  readonly clock = new Clock(aheadMs => Promise.all(this.servers.nodes.map(node => node.setClock(aheadMs))));
+  /** What stands between all devices and the nodes. Healing leaves it. */
+  readonly filters: Filter[] = [];
+  /** What engines have reported as their defects. */
+  readonly errors: { device: Device; error: unknown }[] = [];
+  readonly story: (About & { round: number; line: string })[] = [];
+  /** The story with all requests. */
+  readonly log: string[] = [];
+  /** The latest time that a wrong clock has shown. */
+  furthestTime = 0;
+  networkLink = '';
+  private readonly began = this.clock.now();
+
+  constructor(nodes: number) {
+    this.servers = new Servers(this, nodes);
+  }
+
+  get devices(): Device[] {
+    return this.record.people.flatMap(person => person.devices);
+  }
+
+  get moment(): Moment {
+    return { round: this.record.round, time: this.clock.now() };
+  }
+
+  trace(line: string): string {
+    this.log.push(`${new Date(this.clock.now() - this.began).toISOString().slice(11, 23)} ${line}`);
+    return this.log.at(-1)!;
+  }
+
+  tell(line: string, about: About = {}): void {
+    this.story.push({ round: this.record.round, line: this.trace(`* ${line}`).replace('* ', ''), ...about });
+  }
+
+  /** Ends all faults. */
+  async heal(): Promise<void> {
+    this.tell('all faults end');
+    for (const node of this.servers.nodes) await this.servers.bringBack(node);
+    for (const device of this.devices) await device.recover();
+  }
+
+  /** Lets the devices and the nodes finish what they can do without a timer. */
+  async rest(): Promise<void> {
+    await this.clock.quiet();
+    await this.servers.converge();
+    await this.clock.quiet();
+  }
+
+  /** Lets time pass until the devices that can be are connected, and none has written for `calmMs`. */
+  async settle(calmMs = STEP_MS): Promise<void> {
+    const isWaiting = (device: Device) =>
+      device.isRunning &&
+      device.isOnline &&
+      !device.person.removal &&
+      (!device.isLive || device.parley.backfill.fetching.value);
+    const began = this.clock.now();
+    await this.rest();
+    for (let steps = 0; steps < MAX_STEPS + calmMs / STEP_MS; steps++) {
+      await this.clock.skip(STEP_MS);
+      await this.rest();
+      const isCalm = this.clock.now() - Math.max(began, this.servers.lastWrite) >= calmMs;
+      if (isCalm && !this.devices.some(isWaiting)) return;
+    }
+  }
+
+  async end(): Promise<void> {
+    this.devices.forEach(device => device.kill());
+    this.clock.stop();
+    await this.servers.stop();
+  }
+}
