@@ -1,0 +1,333 @@
+/** Devices bring back what a node has lost, and agree after nodes were apart. The judge of the histories ends each story. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { test } from 'node:test';
+import { effect } from '@preact/signals';
+import { MINUTE } from './histories/clock';
+import * as deeds from './histories/deeds';
+import type { Device } from './histories/device';
+import { BrokenPromise, endRound, inWorld, judge, judgeAfterRestart } from './histories/judge';
+import type { Room } from './histories/record';
+import type { Verdict } from './histories/verdict';
+import { badGateway, type Filter, killBeforeAnswer, loseAnswer, MESSAGE } from './histories/wire';
+import type { World } from './histories/world';
+import type { Node } from './nodes.mjs';
+import { until } from './wait.mjs';
+
+interface Cast {
+  readonly world: World;
+  readonly a: Node;
+  /** Only with two nodes. Ben uses it, the others use `a`. */
+  readonly b: Node;
+  readonly ada: Device;
+  readonly ben: Device;
+  readonly cem: Device;
+  /** Ada's group of all three, without history. */
+  readonly club: Room;
+}
+
+function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>): void {
+  test(name, () =>
+    inWorld('story', nodes, async world => {
+      const [ada, ben, cem] = (await deeds.found(world, ['Ada', 'Ben', 'Cem'])) as [Device, Device, Device];
+      const club = (await deeds.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
+      await deeds.makeLink(ada, club);
+      await endRound(world);
+      const [a, b] = world.servers.nodes as [Node, Node];
+      await tell({ world, a, b, ada, ben, cem, club });
+    }),
+  );
+}
+
+/** Writes a text, and lets it get as far as it can. */
+async function say(...args: Parameters<typeof deeds.write>) {
+  const text = (await deeds.write(...args))!;
+  await args[0].world.settle();
+  return text;
+}
+
+/** The texts of a chat on a device, and its lines for those that it cannot open. */
+const shown = ({ views }: Verdict, device: Device, room: Room): string[] =>
+  views
+    .find(view => view.device === device && view.room === room)!
+    .messages.flatMap(({ content }) => (content.type === 'text' ? content.text : content.type === 'closed' ? '?' : []));
+
+story('a restore undoes no removal, and the admin can go on changing the group', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  const dora = (await deeds.newcomer(world, 'Dora', a, club))!;
+  await endRound(world);
+  await world.servers.backUp(a);
+  ben.setOnline(false);
+  await deeds.remove(ada, club, cem.person);
+  await deeds.expel(ada, dora.person);
+  await world.servers.restore(a);
+  await world.settle();
+
+  const { name } = (await deeds.write(ben, club))!;
+  await deeds.rename(ada, club);
+  const verdict = await judgeAfterRestart(world);
+  assert.deepEqual(
+    [ada, ben, cem, dora].map(device => shown(verdict, device, club)),
+    [[name], [name], [], []],
+  );
+  assert.equal(ben.rowOf(club)!.title, 'Club 2');
+});
+
+/** Ben is offline all the time. Two texts are in the backup, and all that follows is lost. */
+async function restoreWhileBenIsAway({ world, a, ada, ben, cem, club }: Cast) {
+  const regretted = await say(ada, club);
+  ben.setOnline(false);
+  const saved = await say(cem, club);
+  await say(cem, club);
+  await world.servers.backUp(a);
+  const lost = await say(ada, club, { hasFile: true });
+  await deeds.erase(ada, regretted);
+  await say(ada, (await deeds.createGroup(ada, 'Trip', [ben.person], false))!);
+  await world.servers.restore(a);
+  return { saved, lost };
+}
+
+story('a text, its file, a delete and a new group come back after a restore', 1, async cast => {
+  await restoreWhileBenIsAway(cast);
+  const verdict = await judgeAfterRestart(cast.world);
+  assert.deepEqual(shown(verdict, cast.ben, cast.club), ['t2', 't3', 't4']);
+});
+
+/** Each of these makes devices believe that there is nothing to do. */
+const SABOTAGE: Record<string, { misses: 'saved' | 'lost'; filter: Filter }> = {
+  'handing back': {
+    misses: 'lost',
+    filter: async ({ line }, pass) =>
+      line === 'POST /records/missing' ? Response.json({ messages: [], ops: [], files: [] }) : pass(),
+  },
+  comparing: {
+    misses: 'saved',
+    async filter({ line, tab }, pass) {
+      const answer = await pass();
+      if (line !== 'GET /events' || tab.device.person.name !== 'Ben') return answer;
+      const withoutResync = new TransformStream<Uint8Array, Uint8Array>({
+        transform: (chunk, out) => out.enqueue(Buffer.from(Buffer.from(chunk).toString().replace('resync', 'unknown'))),
+      });
+      return new Response(answer.body!.pipeThrough(withoutResync), answer);
+    },
+  },
+};
+
+for (const [what, { misses, filter }] of Object.entries(SABOTAGE))
+  story(`without ${what}, the judge misses a text`, 1, async cast => {
+    cast.world.filters.push(filter);
+    const text = (await restoreWhileBenIsAway(cast))[misses];
+    await assert.rejects(
+      judge(cast.world),
+      error =>
+        error instanceof BrokenPromise &&
+        error.findings.some(one => one.kind === 'lost' && one.device === cast.ben && one.text === text),
+    );
+  });
+
+story('who joined after the backup comes back by her link or by an admin, and was never removed', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  for (const device of [ben, cem]) device.setOnline(false);
+  await world.servers.backUp(a);
+  const dora = (await deeds.newcomer(world, 'Dora', a, club))!;
+  await world.settle();
+  dora.setOnline(false);
+  // Only Ada and Eli know of this link.
+  await deeds.makeLink(ada, club);
+  const eli = (await deeds.newcomer(world, 'Eli', a, club))!;
+  await say(eli, club);
+  const told = new Set<string>();
+  for (const { parley, person } of [dora, eli])
+    effect(() => {
+      for (const problem of parley.problems.value)
+        if (problem.code === 'not_invited' && problem.removed) told.add(person.name);
+    });
+  ada.setOnline(false);
+  await world.servers.restore(a);
+  dora.setOnline(true);
+  await world.settle();
+
+  assert.ok(dora.isLive);
+  assert.deepEqual(eli.parley.problems.value, [{ code: 'not_invited', lost: true }]);
+  eli.trap(/^POST \/join/, Infinity, badGateway);
+  ada.setOnline(true);
+  await world.settle();
+  assert.ok(eli.isLive);
+  await judge(world);
+  assert.deepEqual([...told], []);
+});
+
+story('a member who was added again is not fooled by a backup from when he was out', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await deeds.leave(ben, club);
+  await world.servers.backUp(a);
+  await deeds.join(ben, club);
+  await endRound(world);
+  // Only an admin can hand his join back, and his link is of no use.
+  ada.setOnline(false);
+  ben.trap(/^POST \/join/, Infinity, badGateway);
+  await world.servers.restore(a);
+  await deeds.write(ben, club, { hasFile: true });
+  await deeds.write(ben, club);
+  await say(cem, club);
+
+  assert.ok(ben.rowOf(club)!.joinLost);
+  assert.deepEqual(shown(await judge(world), ben, club).sort(), ['t1', 't2', 't3']);
+});
+
+story('a member who is added again hands back what was lost while he was out', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  cem.setOnline(false);
+  await world.servers.backUp(a);
+  const { name } = await say(ben, club);
+  await deeds.remove(ada, club, ben.person);
+  await world.settle();
+  ben.setOnline(false);
+  await world.servers.restore(a);
+  await world.settle();
+  assert.deepEqual([...(await judge(world)).exceptions.keys()], ['the nodes have lost it, and its author is out']);
+
+  await world.clock.skip(10 * MINUTE);
+  await deeds.add(ada, club, ben.person);
+  assert.deepEqual(shown(await judge(world), cem, club), [name]);
+});
+
+story('a delete reaches a member who was out for a moment', 1, async ({ world, ada, ben, club }) => {
+  const code = await say(ada, club);
+  await deeds.leave(ben, club);
+  await deeds.erase(ada, code);
+  await world.settle();
+  await deeds.add(ada, club, ben.person);
+  assert.deepEqual(shown(await judge(world), ben, club), []);
+});
+
+story('a newcomer reads and writes although requests for keys fail', 1, async ({ world, a, ada, club }) => {
+  for (const [name, fault] of Object.entries({ Dora: badGateway, Eli: loseAnswer, Fay: killBeforeAnswer })) {
+    const device = (await deeds.newcomer(world, name, a, club, one => one.trap(/^PUT \/identity/, 1, fault)))!;
+    ada.trap(/^(GET|POST) \/identit/, 2, badGateway);
+    await world.settle();
+    await deeds.write(ada, club);
+    await device.recover();
+    await deeds.write(device, club);
+  }
+  assert.equal((await judge(world)).exceptions.size, 0);
+});
+
+story('a device that is killed while 30 texts arrive has them in order, and unread', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  ben.writesToLive = 10;
+  for (let i = 0; i < 30; i++) await deeds.write(ada, club);
+  await world.settle();
+  assert.ok(!ben.isRunning);
+  assert.deepEqual(shown(await judge(world), ben, club), [...world.record.texts.keys()]);
+  assert.equal(ben.rowOf(club)!.unread, 30);
+});
+
+story('a group with 1 000 ops does not delay a text', 1, async ({ world, ada, ben, cem, club }) => {
+  let release!: () => void;
+  const released = new Promise<void>(resolve => (release = resolve));
+  let isHeld = false;
+  ben.filters.push(async ({ line }, pass) => {
+    if (!line.startsWith('GET /groups/') || line.includes(club.id)) return pass();
+    isHeld = true;
+    return released.then(pass);
+  });
+  const crowd = Array.from({ length: 998 }, () => `0x${randomBytes(20).toString('hex')}`);
+  const id = await cem.parley.groups.create('group', 'Crowd', [...crowd, ben.person.address]);
+  await until(() => isHeld, 'the request for the ops');
+
+  const { name } = (await deeds.write(ada, club))!;
+  await until(() => deeds.nameIn(ben.rowOf(club)!.last!) === name, 'the text');
+  release();
+  await world.settle();
+  assert.equal(ben.rowOf({ ...club, id })?.title, 'Crowd');
+});
+
+story('a text that a node takes away unanswered is shown once, and its changes apply', 2, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await deeds.rename(ada, club);
+  await say(cem, club);
+  await world.servers.isolate(a);
+  cem.trap(MESSAGE, 1, killBeforeAnswer);
+  const text = (await deeds.write(cem, club))!;
+  await until(() => !cem.isRunning, 'the request');
+  ada.setOnline(false);
+  await world.servers.takeDown(a);
+  await world.settle();
+  await cem.recover();
+  await world.settle();
+  await deeds.edit(cem, text);
+  await deeds.react(ben, text);
+
+  const verdict = await judgeAfterRestart(world);
+  assert.deepEqual(shown(verdict, ada, club), ['t1', 't2 edit 1']);
+  await deeds.erase(cem, text);
+  assert.deepEqual(shown(await judge(world), ada, club), ['t1']);
+});
+
+story('a text and a delete that are three days late arrive without scrolling', 2, async cast => {
+  const { world, a, b, ada, ben, cem, club } = cast;
+  const regretted = await say(ada, club);
+  cem.setOnline(false);
+  await world.servers.isolate(a);
+  const late = await say(ada, club);
+  await deeds.erase(ada, regretted);
+  await world.settle();
+  ada.kill();
+  await world.servers.takeDown(a);
+  await world.clock.skip(3 * 24 * 60 * MINUTE);
+  await cem.recover();
+  await say(ben, club);
+  await deeds.readAll(cem, club);
+  await world.settle();
+  // So no event of the other node tells Cem.
+  cem.setOnline(false);
+  await world.servers.bringBack(a);
+  await world.rest();
+  await world.servers.takeDown(b);
+  await cem.recover();
+  await world.settle();
+
+  assert.equal(cem.rowOf(club)!.unread, 1);
+  const chat = (await deeds.enter(cem, club))!;
+  assert.deepEqual(
+    chat.messages.value.flatMap(message => (deeds.nameIn(message) ? [[deeds.nameIn(message), message.late]] : [])),
+    [
+      [late.name, true],
+      ['t3', undefined],
+    ],
+  );
+});
+
+story('all hide what a member wrote on one side of a split after his removal on the other', 2, async cast => {
+  const { world, a, b, ada, ben, cem, club } = cast;
+  const laptop = (await deeds.anotherDevice(cem, b))!;
+  await endRound(world);
+  await world.servers.isolate(a);
+  await deeds.remove(ada, club, ben.person);
+  const { name } = await say(ben, club);
+  assert.equal(deeds.nameIn(laptop.rowOf(club)!.last!), name);
+
+  const verdict = await judgeAfterRestart(world);
+  assert.deepEqual(verdict.exceptions, new Map([['its author was no member', new Set([name])]]));
+});
+
+story(
+  'who joins across a split reads the shared texts of the other side, and sees that there are more',
+  2,
+  async cast => {
+    const { world, a, b, ada, ben, cem, club } = cast;
+    const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], true))!;
+    const laptop = (await deeds.anotherDevice(cem, b))!;
+    await deeds.leave(cem, club);
+    await endRound(world);
+    await world.servers.isolate(a);
+    for (const room of [club, trip]) await deeds.add(ada, room, cem.person);
+    const [closed, shared] = [await say(ben, club), await say(ben, trip)];
+
+    const verdict = await judgeAfterRestart(world);
+    for (const device of [cem, laptop])
+      assert.deepEqual([shown(verdict, device, trip), shown(verdict, device, club)], [[shared.name], ['?']]);
+    assert.deepEqual(verdict.exceptions, new Map([['its writer did not know of the reader', new Set([closed.name])]]));
+  },
+);
