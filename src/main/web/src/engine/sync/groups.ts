@@ -6,7 +6,8 @@ import { isSigned } from '../protocol/rules/hand-back';
 import { MAX_OPS, resolved, withoutFlood } from '../protocol/rules/resolve';
 import { checkOp, require, signedOpOf, type WireOp } from '../protocol/wire';
 import type { Group } from '../store/documents';
-import { hasCode, isRemoval } from './node/problems';
+import { hasCode } from './node/api';
+import { isRemoval } from './node/problems';
 import type { Session } from './session';
 
 interface OpsPage {
