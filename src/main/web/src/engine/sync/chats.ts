@@ -86,7 +86,11 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
     byLink: byLink || undefined,
     accepted: (chat.accepted && !isAgain) || addedBy === self,
     // The old read position can be in the future, if a sender's stamp was.
-    ...(isAgain && { rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)), untold: false }),
+    ...(isAgain && {
+      rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)),
+      untold: false,
+      isHandBackDue: true,
+    }),
   };
 }
 
@@ -172,9 +176,10 @@ export class Chats {
    * @param isRemoved false if the node has never heard of the membership
    */
   async refused({ id, derivedFrom }: Chat, isRemoved: boolean): Promise<void> {
+    const isOut = isRemoved && (await this.groups.confirmRemoval(id));
     await this.table.change(id, old => {
       if (!old?.role || old.derivedFrom?.all !== derivedFrom?.all) return old;
-      return isRemoved ? withoutRole(old) : { ...old, joinLost: true };
+      return isOut ? withoutRole(old) : { ...old, joinLost: true };
     });
   }
 
