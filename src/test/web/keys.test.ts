@@ -160,6 +160,21 @@ describe('somebody with a second device', () => {
     assert.deepEqual([fromFile.me.value!.copyDue, fromFile.me.value!.saved], [undefined, true]);
   });
 
+  test('keeps its secret if the publication of a new one fails', async context => {
+    const [ada, ben] = [await person('Ada'), await person('Ben')];
+    const { fetch } = globalThis;
+    const mocked = context.mock.method(globalThis, 'fetch', (url: string, init: RequestInit) =>
+      init?.method === 'PUT' ? Promise.reject(new TypeError('offline')) : fetch(url, init),
+    );
+    await assert.rejects(ada.account.resetEncryptionKey());
+    mocked.mock.restore();
+
+    const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
+    await atBen.send({ text: 'still readable' });
+    await until(() => texts(atAda).includes('still readable'), 'the message');
+    assert.deepEqual(ada.problems.value, []);
+  });
+
   test('links it with a code from the first device', async () => {
     const ada = await person('Ada');
     const offer = await ada.account.offerDevice();

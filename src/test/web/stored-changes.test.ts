@@ -3,12 +3,12 @@ import 'fake-indexeddb/auto';
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { base64 } from 'engine/base/bytes';
+import { base64, unhex } from 'engine/base/bytes';
 import { Eraser } from 'engine/features/eraser';
 import { HeldFiles } from 'engine/features/files/held-files';
 import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT } from 'engine/protocol/content';
 import { LAST, orderOf } from 'engine/protocol/cursors';
-import { hlcAt } from 'engine/protocol/records';
+import { hlcAt, messageIdOf } from 'engine/protocol/records';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
 import { Messages } from 'engine/store/messages/messages';
@@ -75,6 +75,44 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), env.now()));
   return { name, store, db, number, messages, rows, views, eraser: new Eraser(session, groups, messages, end.signal) };
 }
+
+/** A text, and another attempt to send it that has these words. */
+function attempts(text: string): [Message, Message] {
+  const repeats = { digest: (++count).toString(16).padStart(64, '0'), ts: env.now() };
+  const first = { ...message(BEN, { type: TEXT, text: 'pay 50' }), id: messageIdOf(BEN, repeats.ts, unhex(repeats.digest)) };
+  return [first, message(BEN, { type: TEXT, text, repeats })];
+}
+
+const ordersOf = <T>(items: readonly T[]): T[][] =>
+  items.length === 0 ? [[]] : items.flatMap(item => ordersOf(items.filter(one => one !== item)).map(rest => [item, ...rest]));
+
+/** What a device shows after some messages, in each order of arrival and all at once. */
+async function outcomesOf(context: TestContext, all: readonly Message[]): Promise<string[]> {
+  const outcomes = new Set<string>();
+  for (const batches of [[all], ...ordersOf(all).map(order => order.map(one => [one]))]) {
+    const { messages, store, views } = await device(context);
+    for (const batch of batches) await messages.add(CHAT, batch);
+    const shown = (await views()).map(view => `${textIn(view) ?? view.state} ${view.reactions.counts.length}`);
+    outcomes.add(`${shown.join()}; unread ${store.tables.chat.get(CHAT)!.unread}`);
+  }
+  return [...outcomes];
+}
+
+test('two attempts of a text are one message, and a change of either applies to it', async context => {
+  const [first, repeat] = attempts('pay 50');
+  const reaction = message(ADA, { type: REACTION, target: first.id, emoji: '👍' });
+  const edit = message(BEN, { type: EDIT, target: repeat.id, text: 'pay 60' });
+
+  assert.deepEqual(await outcomesOf(context, [first, repeat, reaction, edit]), ['pay 60 1; unread 1']);
+  for (const { id } of [first, repeat]) {
+    const deletion = message(BEN, { type: DELETE, targets: [id] });
+    assert.deepEqual(await outcomesOf(context, [first, repeat, deletion]), ['deleted 0; unread 1']);
+  }
+});
+
+test('a text with other words is no repeat', async context => {
+  assert.deepEqual(await outcomesOf(context, attempts('pay 500')), ['pay 50 0,pay 500 0; unread 2']);
+});
 
 test('10 000 reactions to one message take the room of one, and harm no other message', async context => {
   const { messages, rows, views } = await device(context);

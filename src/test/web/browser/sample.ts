@@ -263,6 +263,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       earlier.value = from > 0 ? 'more' : 'end';
       later.value = to < all.length;
     };
+    const unseen = signal<readonly string[]>([]);
     const foundHere = signal<Found | undefined>(undefined);
     const start = (): number => scenes.get(id)!.messages.indexOf(shown.messages.value[0]!);
     const chat: Chat = {
@@ -349,8 +350,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       typing: computed(() => shown.conversation.value.typing ?? []),
       typed: () => undefined,
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
-      unseen: signal([]),
-      markSeen: ids => called('markSeen', ids),
+      unseen,
+      markSeen: ids => ids.some(one => unseen.value.includes(one)) && (unseen.value = []),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       checkCopies: async message => (called('checkCopies', message), 'unknown'),
       found: foundHere,

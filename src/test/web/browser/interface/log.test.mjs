@@ -27,6 +27,22 @@ test('a chat opens at its first unread message, also if its outbox is shown befo
     await assertInView(page, '.unread-line');
   }));
 
+test('a strip leads to a late message, which counts as seen only on the screen', () =>
+  visit('', PHONE, async page => {
+    await chat('Ada')(page);
+    const [late] = await write(page, 'Ada', ['Race at six', ...numbered(40, 'Later')]);
+    await page.getByText('Later 39.').last().waitFor();
+    await page.evaluate(() => document.querySelector('.log').scrollTo(0, 0));
+    await page.evaluate(id => (window.parley.opened.value.unseen.value = [id]), late);
+    const strip = page.getByText('An earlier message arrived late.');
+    await strip.waitFor();
+
+    await press('Show')(page);
+
+    await strip.waitFor({ state: 'detached' });
+    await assertInView(page, `[id="${late}"]`);
+  }));
+
 test('a group that opens offers no earlier messages while it loads, and its messages do not rise like new ones', () =>
   visit('', PHONE, async page => {
     const whileLoading = await page.evaluate(async () => {

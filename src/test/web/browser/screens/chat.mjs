@@ -29,6 +29,8 @@ const trouble = page =>
     write(unnamed, 'Hello');
     write(ada, { type: 'closed', reason: 'waiting' });
     write(ada, { type: 'history', isOn: true });
+    write(ada, 'See you at six', { late: true });
+    write(mara, 'Bring the key', { delivery: { state: 'lost' } });
     write(mara, 'On my way', { delivery: { state: 'waiting', offline: true } });
     write(mara, 'Ten minutes', { delivery: { state: 'failed', problem: { code: 'refused', detail: 'no room' } } });
   });

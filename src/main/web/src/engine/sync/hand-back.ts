@@ -81,7 +81,7 @@ export class HandBack {
     end: AbortSignal,
   ) {
     this.jobs = new ChatJobs(session, end, () => this.run());
-    const stop = this.rejoined.subscribe(ids => ids.length > 0 && this.jobs.run(''));
+    const stop = this.rejoined.subscribe(ids => ids.length > 0 && this.runSoon());
     end.addEventListener('abort', () => {
       stop();
       this.cancelCheck?.();
@@ -97,13 +97,13 @@ export class HandBack {
     this.pauseMs = FIRST_PAUSE_MS;
     return new Promise(resolve => {
       this.waiting.push(resolve);
-      this.jobs.run('');
+      this.runSoon();
     });
   }
 
   /** Called after new ops, which may make the node take what it has refused. */
   retry(): void {
-    if (this.tables.node.at('current').peek()?.unreturned?.length) this.jobs.run('');
+    if (this.tables.node.at('current').peek()?.unreturned?.length) this.runSoon();
   }
 
   /** Called when a node has confirmed a message of the user. */
@@ -111,8 +111,13 @@ export class HandBack {
     if (!this.session.api.siblings.isBalanced) return;
     this.cancelCheck ??= this.session.env.after(CHECK_AFTER_WRITE_MS, () => {
       this.cancelCheck = undefined;
-      this.jobs.run('');
+      this.runSoon();
     });
+  }
+
+  /** One job covers all chats, since they share its requests. */
+  private runSoon(): void {
+    this.jobs.run('all');
   }
 
   /** Returns after how many milliseconds it must run again. */
@@ -122,12 +127,13 @@ export class HandBack {
     const node = this.tables.node.at('current').peek();
     // The next connection runs it anyway.
     if (!node || (waiting.length === 0 && !this.board.isLive.peek())) return undefined;
-    const began = env.now();
+    // By the node's clock, since this device's may be far ahead.
+    const began = Math.min(env.now(), env.now() + this.session.api.clockErrorMs);
     const rejoined = this.rejoined.peek();
     const scope = { since: node.checkedUpTo ?? 0, chats: new Set([...(node.unreturned ?? []), ...rejoined]) };
     try {
       const refused = await this.returnOps(scope).finally(() => waiting.forEach(resolve => resolve()));
-      await expireSigned(store.db, began + Math.min(0, this.session.api.clockErrorMs) - HAND_BACK_MS);
+      await expireSigned(store.db, began - HAND_BACK_MS);
       const unreturned = [...new Set([...refused, ...(await this.returnMessages(scope))])];
       const isSame = (old: NodeState): boolean => old.epoch === node.epoch && old.servedBy === node.servedBy;
       await this.tables.node.change('current', old =>
@@ -205,7 +211,7 @@ export class HandBack {
     );
     const uploading = await this.uploadAgain(
       files.filter(({ item }) => lost.has(item.id)),
-      () => this.jobs.run(''),
+      () => this.runSoon(),
     );
     return [...own.filter(({ msg_id }) => refused.has(msg_id)).map(({ chat_id }) => chat_id), ...uploading];
   }
