@@ -110,6 +110,13 @@ test('two attempts of a text are one message, and a change of either applies to 
   }
 });
 
+test('a repeat does not disappear with a first attempt that has a timer', async context => {
+  const [{ id, ts }, repeat] = attempts('pay 50');
+  const first = { ...message(BEN, { type: TEXT, text: 'pay 50', timer: 1 }, ts - DAY), id };
+
+  assert.deepEqual(await outcomesOf(context, [first, repeat]), ['pay 50 0; unread 1']);
+});
+
 test('a text with other words is no repeat', async context => {
   assert.deepEqual(await outcomesOf(context, attempts('pay 500')), ['pay 50 0,pay 500 0; unread 2']);
 });

@@ -23,10 +23,10 @@ public record Compare(List<Chat> chats) implements Query {
   /**
    * One page of messages.
    *
-   * @param hash the sum of the first eight bytes of each id, XOR the stamp
+   * @param hash of the stamps and the first eight bytes of the ids, in the order of the page
    * @param next as {@link MessagesPage#next}
    */
-  public record Part(int count, long hash, Bytes next) {}
+  public record Part(int count, Bytes hash, Bytes next) {}
 
   /**
    * The result for one chat.

@@ -3,6 +3,7 @@ package dev.parley.store;
 import dev.parley.bus.Compare;
 import dev.parley.bus.Query;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
@@ -11,11 +12,11 @@ import dev.parley.store.db.StoreException;
 import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupRows;
-import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MessageKeys;
 import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.Visibility;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.RocksIterator;
 
@@ -27,6 +28,8 @@ final class CompareReads {
 
   /** A long message counts as several rows, since its bytes are read from the disk too. */
   private static final int BYTES_A_ROW = 4_096;
+
+  private static final int HASH_BYTES = 16;
 
   private final Database database;
   private final GroupRows groups;
@@ -86,22 +89,24 @@ final class CompareReads {
       MessageReads.Walk walk = new MessageReads.Walk(rows, place, asked.range());
       Bytes next;
       do {
-        Sum sum = new Sum(rows, visibility, asked.range().limit());
-        next = walk.fill(sum);
-        parts.add(new Compare.Part(sum.count, sum.hash, next));
+        Summary summary = new Summary(rows, visibility, asked.range().limit());
+        next = walk.fill(summary);
+        parts.add(
+            new Compare.Part(
+                summary.count, Bytes.of(Arrays.copyOf(summary.hash.digest(), HASH_BYTES)), next));
       } while (next != null && hasRoomForPart());
     }
     return parts;
   }
 
-  private final class Sum implements MessageReads.Page {
+  private final class Summary implements MessageReads.Page {
     private final RocksIterator rows;
     private final Visibility visibility;
     private int free;
     private int count;
-    private long hash;
+    private final Blake3.Hasher hash = new Blake3.Hasher();
 
-    Sum(RocksIterator rows, Visibility visibility, int limit) {
+    Summary(RocksIterator rows, Visibility visibility, int limit) {
       this.rows = rows;
       this.visibility = visibility;
       this.free = limit;
@@ -122,7 +127,8 @@ final class CompareReads {
       free--;
       if (!purged.isHiding() || !purged.hides(MessageValue.read(key, rows.value()))) {
         count++;
-        hash += Keys.longAt(key, MessageKeys.LENGTH - Hash.LENGTH) ^ MessageKeys.hlcOf(key);
+        // The stamp, and the first eight bytes of the id.
+        hash.update(key, MessageKeys.LENGTH - Hash.LENGTH - Long.BYTES, 2 * Long.BYTES);
       }
     }
   }

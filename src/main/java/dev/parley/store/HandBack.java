@@ -11,6 +11,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.group.HandBackPermissions;
@@ -20,10 +21,12 @@ import dev.parley.store.rows.Column;
 import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.Visibility;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 
@@ -118,8 +121,14 @@ final class HandBack {
     Refusal refusal =
         message.kind() == ChatKind.DM
             ? null
-            : groups.refusal(message.chat(), message.kind(), caller, Group::maySend);
+            : groups.refusal(message.chat(), message.kind(), caller, permissionFor(message));
     return refusal == null ? limits.check(message) : refusal;
+  }
+
+  /** What would be shown as the words of a channel's admin must come from a present one. */
+  private BiPredicate<Group, Role> permissionFor(Message message) {
+    boolean isErasure = !message.directive().erases().isEmpty();
+    return isErasure || Visibility.isResponse(database, message) ? Group::maySend : Group::mayWrite;
   }
 
   /** Stores an op together with the held ops that it vouches for, or none of them. */

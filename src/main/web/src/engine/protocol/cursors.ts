@@ -1,5 +1,7 @@
 /** Positions among the messages of a chat. A node's cursor is an hlc, with or without the first digits of an id. */
+import { blake3 } from '@noble/hashes/blake3.js';
 import type { MessageId } from '../../model';
+import { hex, unhex } from '../base/bytes';
 
 export const isCursor = (text: unknown): text is string =>
   typeof text === 'string' && /^(0|[1-9]\d{0,18})(-[0-9a-f]{8})?$/.test(text);
@@ -29,8 +31,8 @@ export interface Digest {
   readonly hash: string;
 }
 
-/** @param orders the sort positions of the messages */
+/** @param orders the sort positions of the messages, in ascending order */
 export function digestOf(orders: readonly string[]): Digest {
-  const sum = orders.reduce((sum, order) => sum + (BigInt(order.slice(0, 19)) ^ BigInt(`0x${order.slice(20)}`)), 0n);
-  return { count: orders.length, hash: BigInt.asUintN(64, sum).toString(16).padStart(16, '0') };
+  const listed = orders.map(order => BigInt(order.slice(0, 19)).toString(16).padStart(16, '0') + order.slice(20));
+  return { count: orders.length, hash: hex(blake3(unhex(listed.reverse().join('')), { dkLen: 16 })) };
 }

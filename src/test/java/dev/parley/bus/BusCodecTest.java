@@ -110,7 +110,7 @@ class BusCodecTest {
                     Bytes.EMPTY))),
         new Compare.Answer(
             List.of(
-                new Compare.Result(List.of(new Compare.Part(7, -1, null)), true, null),
+                new Compare.Result(List.of(new Compare.Part(7, Bytes.of(new byte[16]), null)), true, null),
                 new Compare.Result(List.of(), false, Refusal.REMOVED)),
             47),
         new Query.MissingRecords(

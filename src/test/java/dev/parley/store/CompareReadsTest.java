@@ -1,5 +1,7 @@
 package dev.parley.store;
 
+import dev.parley.protocol.Blake3;
+import java.util.Arrays;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -127,8 +129,7 @@ class CompareReadsTest {
             (MessagesPage)
                 store.reads.answer(
                     new Query.Messages(chat.reader(), chat.chat(), chat.peer(), next));
-        long hash = page.messages().stream().mapToLong(CompareReadsTest::hash).sum();
-        parts.add(new Compare.Part(page.messages().size(), hash, page.next()));
+        parts.add(new Compare.Part(page.messages().size(), hash(page.messages()), page.next()));
         before = page.next();
       } while (before != null);
       return new Compare.Result(parts, false, null);
@@ -137,7 +138,9 @@ class CompareReadsTest {
     }
   }
 
-  private static long hash(Message message) {
-    return ByteBuffer.wrap(message.key().view()).getLong() ^ message.hlc();
+  private static Bytes hash(List<Message> messages) {
+    ByteBuffer listed = ByteBuffer.allocate(16 * messages.size());
+    messages.forEach(message -> listed.putLong(message.hlc()).put(message.key().view(), 0, 8));
+    return Bytes.of(Arrays.copyOf(Blake3.hash(listed.array()), 16));
   }
 }

@@ -120,7 +120,7 @@ public final class CompareApi {
     json.name("parts").array();
     for (Compare.Part part : result.parts()) {
       json.object().field("count", part.count());
-      json.field("hash", HexFormat.of().toHexDigits(part.hash())).name("next");
+      json.field("hash", HexFormat.of().formatHex(part.hash().view())).name("next");
       (part.next() == null ? json.nullValue() : json.string(MessageCursor.format(part.next())))
           .end();
     }

@@ -93,7 +93,7 @@ export class MessageActions {
     const own = stored
       .filter(({ author }) => author === session.self)
       .flatMap(one => [one.id, ...(one.attempts ?? []), ...editsOf(one), ...this.unsentEdits(one.id)]);
-    const others = stored.filter(({ author }) => author !== session.self).map(({ id }) => id);
+    const others = stored.filter(({ author }) => author !== session.self).flatMap(({ id, attempts = [] }) => [id, ...attempts]);
     for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
   }
 

@@ -10,7 +10,7 @@ import { messageIdOf } from '../records';
 /** How many attempts of a text a device remembers. */
 export const MAX_ATTEMPTS = 8;
 
-type Stored = Parameters<typeof contentIn>[0] & { readonly author: Address };
+type Stored = Parameters<typeof contentIn>[0] & { readonly id: MessageId; readonly author: Address };
 
 /** The id of a repeat's first attempt. It derives from the author, so nobody can name the message of another. */
 export function firstAttemptOf(message: Stored): MessageId | undefined {
@@ -23,4 +23,6 @@ export function firstAttemptOf(message: Stored): MessageId | undefined {
 const wordsOf = (message: Stored): string =>
   JSON.stringify({ ...contentIn(message), timer: undefined, previous: undefined, repeats: undefined });
 
-export const haveSameContent = (one: Stored, other: Stored): boolean => wordsOf(one) === wordsOf(other);
+/** Whether two readable texts are attempts of one. A repeat is never the first attempt of another. */
+export const areTwins = (one: Stored, other: Stored): boolean =>
+  (firstAttemptOf(one) ?? one.id) === (firstAttemptOf(other) ?? other.id) && wordsOf(one) === wordsOf(other);

@@ -6,24 +6,14 @@ import { contentIn, DELETE, EDIT, filesOf, messageKind, targetsOf, TEXT, withTar
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
-import { firstAttemptOf, haveSameContent, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
+import { areTwins, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
 import { compareHlc } from '../../protocol/records';
 import { isDeleted, isShown, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
 import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
 import type { Written } from '../store';
-import {
-  changeOf,
-  dueOf,
-  firstReceived,
-  idOf,
-  isFetchedUnasked,
-  mergeChanges,
-  remainsOf,
-  textIn,
-  viewOf,
-} from './stored';
+import { changeOf, dueOf, firstReceived, idOf, isFetchedUnasked, mergeChanges, remainsOf, textIn, viewOf } from './stored';
 import { type Saved, Summary } from './summary';
 
 /** How many messages of a chat can wait for the device to fetch their files. */
@@ -138,7 +128,10 @@ export class Update {
     const hlc = twin && compareHlc(twin.hlc, message.hlc) < 0 ? twin.hlc : message.hlc;
     if (twin && (message.closed || !twin.closed)) {
       await this.remove(message.id);
-      await this.saveText(twin, { ...twin, hlc, local: twin.local ?? message.local }, [message.id], earlier);
+      // It stays as long as its last attempt: a device that comes later may get only that one.
+      const { ts, control, until } = this.outlasts(message, twin) ? message : twin;
+      const merged = { ...twin, ts, control, until, hlc, local: twin.local ?? message.local };
+      await this.saveText(twin, merged, [message.id], earlier);
       return false;
     }
     if (twin) await this.remove(twin.id);
@@ -156,10 +149,15 @@ export class Update {
 
   /** Another attempt of the same text that is stored already. One that cannot be read is taken to be the same. */
   private async twinOf(message: Message, first: MessageId | undefined, { storedAs }: Waiting) {
-    const id = storedAs ?? (first && ((await this.rows.waiting(first)).storedAs ?? first));
+    const id = first ? ((await this.rows.waiting(first)).storedAs ?? first) : storedAs;
     const twin = id ? await this.rows.get(id) : undefined;
-    if (twin?.type !== TEXT || twin.id === message.id) return undefined;
-    return message.closed || twin.closed || twin.erased || haveSameContent(message, twin) ? twin : undefined;
+    if (twin?.type !== TEXT || twin.id === message.id || twin.erased?.hasDisappeared) return undefined;
+    return message.closed || twin.closed || twin.erased || areTwins(message, twin) ? twin : undefined;
+  }
+
+  private outlasts(message: Message, twin: Message): boolean {
+    const endOf = (one: Message): Time => this.viewOf(one).disappearsAt ?? Infinity;
+    return !message.closed && !twin.erased && endOf(message) > endOf(twin);
   }
 
   /** Stores a text with further changes, and in the place of other attempts, whose changes it takes too. */

@@ -131,9 +131,10 @@ class ExportFollowTest {
     Following command = new Following();
     assertThat(recordsOf(command.linesWith(3))).isEqualTo(exported());
 
-    store(samples.ofAllKinds());
+    List<SignedRecord> all = samples.ofAllKinds();
+    store(all);
 
-    assertThat(recordsOf(command.linesWith(14))).hasSameElementsAs(exported());
+    assertThat(recordsOf(command.linesWith(3 + all.size()))).hasSameElementsAs(exported());
   }
 
   @Test
@@ -145,7 +146,7 @@ class ExportFollowTest {
     // Without the op that creates the group, its other ops and its messages wait.
     store(all.subList(1, all.size()));
 
-    assertThat(recordsOf(command.linesWith(10))).hasSameElementsAs(exported());
+    assertThat(recordsOf(command.linesWith(all.size() - 1))).hasSameElementsAs(exported());
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.server.RateLimit;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
@@ -18,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,16 +59,13 @@ class CompareApiTest {
   /** The part that a client computes from a page. */
   private static JsonObject part(JsonObject page) {
     JsonArray messages = page.getJsonArray("messages");
-    long hash =
-        messages.stream()
-            .map(JsonObject.class::cast)
-            .mapToLong(
-                one ->
-                    HexFormat.fromHexDigitsToLong(one.getString("msg_id"), 0, 16)
-                        ^ Long.parseLong(one.getString("hlc")))
-            .sum();
-    return JsonObject.of(
-        "count", messages.size(), "hash", "%016x".formatted(hash), "next", page.getString("next"));
+    ByteBuffer listed = ByteBuffer.allocate(16 * messages.size());
+    for (int i = 0; i < messages.size(); i++) {
+      listed.putLong(Long.parseLong(messages.getJsonObject(i).getString("hlc")));
+      listed.put(HexFormat.of().parseHex(messages.getJsonObject(i).getString("msg_id"), 0, 16));
+    }
+    String hash = HexFormat.of().formatHex(Blake3.hash(listed.array()), 0, 16);
+    return JsonObject.of("count", messages.size(), "hash", hash, "next", page.getString("next"));
   }
 
   @Test
@@ -97,7 +96,8 @@ class CompareApiTest {
               .json();
 
       JsonArray empty =
-          JsonArray.of(JsonObject.of("count", 0, "hash", "0".repeat(16), "next", null));
+          JsonArray.of(
+              JsonObject.of("count", 0, "hash", "af1349b9f5f9a1a6a0404dea36dcc949", "next", null));
       assertThat(answer.getString("node")).isEqualTo(node.id.toString());
       assertThat(answer.getJsonArray("chats"))
           .containsExactly(

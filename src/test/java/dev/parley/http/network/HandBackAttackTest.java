@@ -1,5 +1,7 @@
 package dev.parley.http.network;
 
+import dev.parley.Wait;
+import java.util.function.Supplier;
 import static dev.parley.Wait.await;
 import static dev.parley.http.network.PrivateNode.change;
 import static dev.parley.http.network.PrivateNode.heads;
@@ -216,6 +218,25 @@ class HandBackAttackTest {
         .isEqualTo("removed");
     assertThat(network.member().sendTo(group.id(), group.kind(), "hi").json().getString("reason"))
         .isNull();
+  }
+
+  @Test
+  void no_announcement_after_her_demotion() {
+    Hash id = ada.now().found(ChatKind.CHANNEL, Terms.NONE.with(Term.RESPONSES));
+    Chat channel = new Chat(id, ChatKind.CHANNEL);
+    change(ada, channel, OpType.ADD, mallory.address(), Role.ADMIN, Terms.NONE);
+    Supplier<Message> post =
+        () -> {
+          ts = System.currentTimeMillis();
+          Message message =
+              sign(mallory, signed -> Message.group(id, channel.kind(), 0, "hi", Bytes.EMPTY, signed));
+          Wait.await("the time of the message", () -> System.currentTimeMillis() > ts);
+          return message;
+        };
+    Message announcement = post.get();
+    change(ada, channel, OpType.ADD, mallory.address(), Role.MEMBER, Terms.NONE);
+
+    assertThat(handBack(mallory, announcement, post.get())).containsExactly("not_admin", "accepted");
   }
 
   @Test
