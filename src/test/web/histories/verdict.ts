@@ -102,8 +102,7 @@ class RoomVerdict {
   private checkGroup(admins: View): void {
     const { record } = this.world;
     const { room, members } = this;
-    const namesIn = (view: View) =>
-      view.members.map(one => record.people.find(({ address }) => address === one)?.name).sort();
+    const namesIn = (view: View) => view.members.map(one => record.people.find(({ address }) => address === one)?.name);
     for (const person of record.people.filter(({ isOut }) => !isOut)) {
       const outcome = record.outcome(room, person);
       if (outcome === (members.has(person) ? 'out' : 'in'))
