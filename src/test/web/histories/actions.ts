@@ -1,4 +1,5 @@
 /** What people do in a random history. A new feature adds a row here, its deed, and its check in `verdict.ts`. */
+import { sizeOf } from '../size.mjs';
 import * as deeds from './deeds';
 import type { Device } from './device';
 import type { Dice, Table } from './dice';
@@ -80,7 +81,7 @@ export const ACTIONS: Table<Step> = {
   burst: [
     24,
     inChat(async (device, room, dice) => {
-      for (let left = 3 + dice.below(8); left > 0; left--) await deeds.write(device, room);
+      for (let left = 3 + dice.below(sizeOf(8, 24)); left > 0; left--) await deeds.write(device, room);
     }),
   ],
   file: [6, inChat((device, room) => deeds.write(device, room, { hasFile: true }))],
