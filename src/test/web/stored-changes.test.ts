@@ -79,12 +79,17 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
 /** A text, and another attempt to send it that has these words. */
 function attempts(text: string): [Message, Message] {
   const repeats = { digest: (++count).toString(16).padStart(64, '0'), ts: env.now() };
-  const first = { ...message(BEN, { type: TEXT, text: 'pay 50' }), id: messageIdOf(BEN, repeats.ts, unhex(repeats.digest)) };
+  const first = {
+    ...message(BEN, { type: TEXT, text: 'pay 50' }),
+    id: messageIdOf(BEN, repeats.ts, unhex(repeats.digest)),
+  };
   return [first, message(BEN, { type: TEXT, text, repeats })];
 }
 
 const ordersOf = <T>(items: readonly T[]): T[][] =>
-  items.length === 0 ? [[]] : items.flatMap(item => ordersOf(items.filter(one => one !== item)).map(rest => [item, ...rest]));
+  items.length === 0
+    ? [[]]
+    : items.flatMap(item => ordersOf(items.filter(one => one !== item)).map(rest => [item, ...rest]));
 
 /** What a device shows after some messages, in each order of arrival and all at once. */
 async function outcomesOf(context: TestContext, all: readonly Message[]): Promise<string[]> {

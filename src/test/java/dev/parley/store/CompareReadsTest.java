@@ -1,7 +1,5 @@
 package dev.parley.store;
 
-import dev.parley.protocol.Blake3;
-import java.util.Arrays;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +11,7 @@ import dev.parley.bus.MessagesPage;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -23,6 +22,7 @@ import dev.parley.store.db.RefusedQuery;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;

@@ -13,7 +13,17 @@ import type { Change, Chat, Message } from '../documents';
 import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
 import type { Written } from '../store';
-import { changeOf, dueOf, firstReceived, idOf, isFetchedUnasked, mergeChanges, remainsOf, textIn, viewOf } from './stored';
+import {
+  changeOf,
+  dueOf,
+  firstReceived,
+  idOf,
+  isFetchedUnasked,
+  mergeChanges,
+  remainsOf,
+  textIn,
+  viewOf,
+} from './stored';
 import { type Saved, Summary } from './summary';
 
 /** How many messages of a chat can wait for the device to fetch their files. */

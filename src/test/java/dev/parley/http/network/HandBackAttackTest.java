@@ -1,13 +1,12 @@
 package dev.parley.http.network;
 
-import dev.parley.Wait;
-import java.util.function.Supplier;
 import static dev.parley.Wait.await;
 import static dev.parley.http.network.PrivateNode.change;
 import static dev.parley.http.network.PrivateNode.heads;
 import static dev.parley.http.network.PrivateNode.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.http.HandedBack;
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
@@ -37,6 +36,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -229,14 +229,17 @@ class HandBackAttackTest {
         () -> {
           ts = System.currentTimeMillis();
           Message message =
-              sign(mallory, signed -> Message.group(id, channel.kind(), 0, "hi", Bytes.EMPTY, signed));
-          Wait.await("the time of the message", () -> System.currentTimeMillis() > ts);
+              sign(
+                  mallory,
+                  signed -> Message.group(id, channel.kind(), 0, "hi", Bytes.EMPTY, signed));
+          Wait.await().until(() -> System.currentTimeMillis() > ts);
           return message;
         };
     Message announcement = post.get();
     change(ada, channel, OpType.ADD, mallory.address(), Role.MEMBER, Terms.NONE);
 
-    assertThat(handBack(mallory, announcement, post.get())).containsExactly("not_admin", "accepted");
+    assertThat(handBack(mallory, announcement, post.get()))
+        .containsExactly("not_admin", "accepted");
   }
 
   @Test
