@@ -10,6 +10,8 @@ export class Device {
   readonly name: string;
   /** The round in which it was set up. */
   readonly round: number;
+  /** The names of the texts that its user has read in earlier rounds. */
+  readonly read = new Set<string>();
   readonly disk = new IDBFactory();
   readonly locks = new Map<string, Promise<unknown>>();
   tabs: Tab[] = [];

@@ -65,6 +65,7 @@ export async function endRound(world: World): Promise<void> {
     await readAll(device, room);
     device.parley.chats.markRead(room.id);
   }
+  for (const { device, texts } of views) for (const name of texts.keys()) device.read.add(name);
   await world.rest();
   world.record.round++;
   members.forEach((people, room) => room.members.set(world.record.round, people));

@@ -248,7 +248,11 @@ class RoomVerdict {
     const news = this.texts.filter(text => text.round === record.round && text.device.person !== device.person);
     const least = news.filter(text => view.texts.has(text.name) && isAfterJoin(text)).length;
     const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
-    const most = Math.min(lines.length, device.round === record.round ? Infinity : news.length);
+    // A text of an earlier round is late if the nodes list it only since its author is back.
+    const late = this.texts.filter(
+      ({ name, round }) => round < record.round && view.texts.has(name) && !device.read.has(name),
+    );
+    const most = Math.min(lines.length, device.round === record.round ? Infinity : news.length + late.length);
     if ((row.unread < least && !row.unreadCapped) || row.unread > most)
       this.find('list', view, `it counts ${row.unread} unread texts, and not ${least} to ${most}`);
   }

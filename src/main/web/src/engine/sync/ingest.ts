@@ -9,6 +9,7 @@ import { pacer } from '../base/pace';
 import { KEY_REQUEST, SHARED } from '../protocol/content';
 import { orderOf } from '../protocol/cursors';
 import { mayRespond } from '../protocol/group';
+import { timeOf } from '../protocol/records';
 import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wire';
 import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
@@ -62,7 +63,10 @@ export class Ingest {
     const chat = this.tables.chat.at(id).peek()!;
     const grants = wires.filter(({ to }) => to);
     if (grants.length > 0) await this.grants.take(chat, grants);
-    const listed = wires.filter(({ to, hlc, msg_id }) => !to && isHlc(hlc) && isHash(msg_id));
+    const listed = wires
+      .filter(({ to, hlc, msg_id }) => !to && isHlc(hlc) && isHash(msg_id))
+      // The stream also brings what others hand back from the time before the user joined.
+      .filter(({ author, hlc }) => author === this.session.self || timeOf(hlc) >= (chat.readableFrom ?? 0));
     const known = await knownAmong(this.session.store.db, this.tables.chat.numberOf(id)!, listed.map(positionOf));
     const news = listed.filter(wire => !known.has(positionOf(wire)));
     const genuine = await this.reader.verify(chat, news, pause);

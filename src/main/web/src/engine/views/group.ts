@@ -99,6 +99,8 @@ export class GroupView {
   private show(op: Op, state: GroupState): Message[] {
     if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
+    // A device that has found its join lost joins again, and then the first join comes back too.
+    if (linkJoinOf(op, state) && wasMember(op, state)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
     // A new group says only what is on.
@@ -139,7 +141,7 @@ export class GroupView {
 
   private lineOf(op: Op, state: GroupState): Message {
     const old = this.replacedBy(op, state);
-    const join = membershipsOf(state, op.target).find(({ add, byLink }) => byLink && add === op.op_id);
+    const join = linkJoinOf(op, state);
     const content: Content = old
       ? { type: 'new_account', ...(op.author !== old && { addedBy: this.people.at(join?.addedBy ?? op.author).value }) }
       : join
@@ -156,11 +158,16 @@ export class GroupView {
     const himself = author === target;
     const whom = himself ? {} : { whom: this.people.at(target).value };
     if (op === 'remove') return { type: 'member', change: himself ? 'left' : 'removed', ...whom };
-    const time = BigInt(hlc);
-    const wasMember = membershipsOf(state, target).some(
-      one => one.from < time && (one.until === undefined || one.until >= time),
-    );
-    if (!wasMember) return { type: 'member', change: 'added', ...whom };
+    if (!wasMember({ target, hlc }, state)) return { type: 'member', change: 'added', ...whom };
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }
+}
+
+const linkJoinOf = (op: Op, state: GroupState) =>
+  membershipsOf(state, op.target).find(({ add, byLink }) => byLink && add === op.op_id);
+
+/** Whether the target of an op was a member already. */
+function wasMember({ target, hlc }: Pick<Op, 'target' | 'hlc'>, state: GroupState): boolean {
+  const time = BigInt(hlc);
+  return membershipsOf(state, target).some(one => one.from < time && (one.until === undefined || one.until >= time));
 }

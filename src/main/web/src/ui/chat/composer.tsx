@@ -12,7 +12,7 @@ import { useFiles } from '../files/use-files';
 import { useShared } from '../incoming/incoming';
 import { useRecording } from '../media/use-recording';
 import { ErrorMessage } from '../shared/action';
-import { isOutside, isReplaced } from '../network/membership';
+import { isJoinLost, isOutside, isReplaced } from '../network/membership';
 import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage } from '../shared/focus';
 import { lazy } from '../shared/lazy';
@@ -44,6 +44,7 @@ export function Composer({ chat, onSend }: Props): JSX.Element | null {
   // The notice about the new account stands here.
   if (reason === 'peerOutside' && conversation.newAccount) return null;
   if (!reason) return <Form chat={chat} onSend={onSend} />;
+  if (reason === 'outside' && isJoinLost(parley)) return <p class="read-only centered quiet">{t('problem.lost')}</p>;
   return (
     <p class="read-only centered quiet">
       {reason === 'peerOutside' ? cannotReach(conversation.peer!) : t(`composer.${reason}`)}{' '}

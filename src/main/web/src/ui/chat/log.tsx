@@ -45,7 +45,9 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const hasEarlier = chat.earlier.value !== 'end';
   const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
   const hasLater = chat.later.value;
-  const { kind, unread, unreadCapped } = useMemo(() => chat.conversation.peek(), []);
+  const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), []);
+  // Late messages stand above the line, and have a strip of their own.
+  const unread = useMemo(() => allUnread - chat.unseen.peek().length, []);
   const entries = useMemo(() => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined), [messages]);
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 

@@ -10,3 +10,7 @@ export const isReplaced = ({ problems }: Parley): boolean =>
 
 /** Whether the server has a private network that this account is not, or no longer, in. */
 export const isOutside = ({ problems }: Parley): boolean => problems.value.some(({ code }) => code === 'not_invited');
+
+/** Whether the server has forgotten that this account joined. */
+export const isJoinLost = ({ problems }: Parley): boolean =>
+  problems.value.some(problem => problem.code === 'not_invited' && problem.lost);
