@@ -128,6 +128,8 @@ export class Servers {
     await until(async () => {
       if (new Set(await Promise.all(linked.map(node => node.ask('digest')))).size <= 1) return true;
       if (clock.now() - this.lastWrite < LIVE_EDGE_MS) await clock.skip(LIVE_EDGE_MS);
+      // Each node deletes expired records by a timer of its own, which does not follow the skipped time.
+      for (const command of ['confirm', 'expire']) await Promise.all(linked.map(node => node.ask(command)));
       return false;
     }, 'the same records at all nodes');
   }
