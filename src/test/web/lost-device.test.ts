@@ -61,7 +61,6 @@ async function lockOut(one: Parley): Promise<void> {
   await connected(one);
 }
 
-/** Opens a chat again, which looks at the roster at once. */
 async function reopen(one: Parley, id: string): Promise<Chat> {
   await one.open(id);
   return one.opened.value!;
@@ -199,6 +198,8 @@ test('a thief who is first is undone by an admin', async () => {
 
   for (const one of [thief, accomplice])
     await until(() => one.problems.value.some(({ code }) => code === 'not_invited'), 'that they are out');
+  // Ada's add does not name the join, so only their times say which came first.
+  await until(() => eva.network.value?.role === 'admin', 'that she is an admin again');
   const notice = await noticeIn(await reopen(ben, first.id), eva);
   assert.equal(notice.confirmedBy!.address, addressOf(ada));
   const continued = await reopen(ben, await ben.lostDevice.accept(notice));

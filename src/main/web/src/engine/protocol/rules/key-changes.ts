@@ -179,8 +179,8 @@ export class KeyChanges {
   }
 
   /** A link's key can add anybody, so only the join of a new key says something about that key. */
-  private isFirst({ user, add }: Grant): boolean {
-    return membershipsOf(this.state, user)[0]!.add === add;
+  private isFirst({ user, from }: Grant): boolean {
+    return membershipsOf(this.state, user).every(add => add.from >= from);
   }
 
   /** The key that follows a key, and the admin who says so. */
