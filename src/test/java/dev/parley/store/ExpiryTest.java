@@ -270,8 +270,8 @@ class ExpiryTest {
             () ->
                 store.database.property(Column.MESSAGES, "rocksdb.num-entries-active-mem-table")
                     == 0);
-    await(running.undeployWriter());
-    store.close();
+    close();
+    vertx = null;
     store = new TestStore(store.options.directory(), LATER);
     assertThat(bytesOnDisk()).isGreaterThan(200 * LARGE);
     expireAndCompact(0);
