@@ -336,7 +336,7 @@
             <goals><goal>jar</goal></goals>
             <configuration>
               <classifier>libp2p</classifier>
-              <includes><include>dev/parley/base/**</include><include>dev/parley/netty/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
+              <includes><include>dev/parley/base/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
             </configuration>
           </execution>
           <!-- These two come after the phase package: `mvn install` makes them, and `mvn package` stays quick. -->

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import dev.parley.http.pages.Article;
-import dev.parley.http.pages.Documentation;
-import dev.parley.http.pages.Target;
+import dev.parley.node.http.pages.Article;
+import dev.parley.node.http.pages.Documentation;
+import dev.parley.node.http.pages.Target;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;

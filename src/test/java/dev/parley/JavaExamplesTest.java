@@ -65,7 +65,7 @@ public class JavaExamplesTest {
       import dev.parley.client.chat.*;
       import dev.parley.client.e2ee.*;
       import dev.parley.client.history.*;
-      import dev.parley.direct.*;
+      import dev.parley.neighbours.direct.*;
       import dev.parley.node.*;
       import dev.parley.protocol.*;
       import io.vertx.core.*;

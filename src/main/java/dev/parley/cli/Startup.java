@@ -1,10 +1,10 @@
 package dev.parley.cli;
 
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.shell.FailureHandler;
-import dev.parley.shell.Logging;
-import dev.parley.shell.NativeLibraries;
-import dev.parley.shell.StandardOutput;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.Logging;
+import dev.parley.cli.shell.NativeLibraries;
+import dev.parley.cli.shell.StandardOutput;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;

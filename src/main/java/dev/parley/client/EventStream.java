@@ -1,7 +1,7 @@
 package dev.parley.client;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.client.LiveEvent.Interrupted;
-import dev.parley.netty.NettyContext;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

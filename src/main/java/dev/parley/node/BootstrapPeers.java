@@ -1,6 +1,5 @@
 package dev.parley.node;
 
-import dev.parley.bus.NetworkState;
 import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
@@ -13,6 +12,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.WebSocketAddress;
+import dev.parley.node.bus.NetworkState;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package dev.parley.node;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.bus.NetworkState;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerListener;
-import dev.parley.replica.PeerBytes;
-import dev.parley.replica.RecordVerifier;
+import dev.parley.node.bus.NetworkState;
+import dev.parley.node.replication.intake.PeerBytes;
+import dev.parley.node.replication.intake.RecordVerifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

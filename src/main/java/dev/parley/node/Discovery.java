@@ -2,7 +2,6 @@ package dev.parley.node;
 
 import static dev.parley.libp2p.autonat.AutoNat.Reachability.UNKNOWN;
 
-import dev.parley.bus.Warning;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -21,6 +20,7 @@ import dev.parley.libp2p.peers.PeersFile;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.peers.RememberedPeers;
+import dev.parley.node.bus.Warning;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,7 +1,5 @@
 package dev.parley.node;
 
-import dev.parley.bus.Warning;
-import dev.parley.bus.Warning.Code;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostStats.Refusal;
@@ -9,6 +7,8 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.Warning.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

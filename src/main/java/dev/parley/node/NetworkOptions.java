@@ -11,7 +11,7 @@ import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.ScoreOptions;
-import dev.parley.replica.PeerByteLimit;
+import dev.parley.node.replication.intake.PeerByteLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

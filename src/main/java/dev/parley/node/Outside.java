@@ -1,9 +1,9 @@
 package dev.parley.node;
 
-import dev.parley.http.HttpOptions;
-import dev.parley.http.server.LocalMachine;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.server.LocalMachine;
 import dev.parley.node.network.Exposure;
 import dev.parley.protocol.Access;
 import java.net.DatagramSocket;

@@ -2,11 +2,11 @@ package dev.parley.node;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
-import dev.parley.bus.Addresses;
-import dev.parley.bus.BusCodec;
 import dev.parley.crypto.JoinLink;
-import dev.parley.http.pages.Resources;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.BusCodec;
+import dev.parley.node.http.pages.Resources;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;

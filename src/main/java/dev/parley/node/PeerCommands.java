@@ -1,17 +1,17 @@
 package dev.parley.node;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.PeerCommand;
-import dev.parley.bus.PeerCommand.Refused;
-import dev.parley.bus.PeerDifferences;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.PeerCommand;
+import dev.parley.node.bus.PeerCommand.Refused;
+import dev.parley.node.bus.PeerDifferences;
+import dev.parley.node.replication.sync.Sync;
 import dev.parley.protocol.Access;
-import dev.parley.sync.Sync;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;

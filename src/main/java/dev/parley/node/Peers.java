@@ -1,7 +1,5 @@
 package dev.parley.node;
 
-import dev.parley.bus.NetworkState;
-import dev.parley.gossip.RecordGossip;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Multiaddr;
@@ -12,9 +10,11 @@ import dev.parley.libp2p.PubSubStats;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.pubsub.GossipSub;
-import dev.parley.replica.RecordVerifier;
-import dev.parley.sync.Sync;
-import dev.parley.sync.SyncOptions;
+import dev.parley.node.bus.NetworkState;
+import dev.parley.node.replication.gossip.RecordGossip;
+import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.sync.Sync;
+import dev.parley.node.replication.sync.SyncOptions;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;

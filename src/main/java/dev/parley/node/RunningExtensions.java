@@ -1,8 +1,8 @@
 package dev.parley.node;
 
-import dev.parley.bus.Warning;
 import dev.parley.node.Extension.Listener;
 import dev.parley.node.Extension.Servers;
+import dev.parley.node.bus.Warning;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.parley.node;
 
 import dev.parley.base.Malformed;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.NetworkOptions.WebSocketMode;
+import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;
 

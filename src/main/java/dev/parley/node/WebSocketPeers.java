@@ -1,10 +1,10 @@
 package dev.parley.node;
 
-import dev.parley.http.server.ErrorCode;
-import dev.parley.http.server.HttpError;
-import dev.parley.http.server.PeerAcceptor;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.net.WebSocketListener;
+import dev.parley.node.http.server.ErrorCode;
+import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.server.PeerAcceptor;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -4,9 +4,9 @@ import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.flowable;
 
 import dev.parley.base.Stable;
-import dev.parley.bus.Committed;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Committed;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;

@@ -1,7 +1,10 @@
 package dev.parley.cli;
 
-import dev.parley.bus.Submission.Source;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.InlineStore;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
@@ -9,9 +12,6 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
-import dev.parley.store.InlineStore;
-import dev.parley.store.Store;
-import dev.parley.store.db.StoreOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

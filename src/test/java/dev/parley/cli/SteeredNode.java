@@ -1,18 +1,18 @@
 package dev.parley.cli;
 
-import dev.parley.bus.PeerClocks;
-import dev.parley.bus.PeerCommand;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
-import dev.parley.http.push.PushNetwork;
+import dev.parley.cli.shell.Logging;
 import dev.parley.node.Flood;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.PeerClocks;
+import dev.parley.node.bus.PeerCommand;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.http.push.PushNetwork;
+import dev.parley.node.store.Writers;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.shell.Logging;
-import dev.parley.store.Writers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.shell.Logging;
+import dev.parley.cli.shell.Logging;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;
-import dev.parley.files.SampleFile;
+import dev.parley.node.files.SampleFile;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;

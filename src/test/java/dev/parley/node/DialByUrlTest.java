@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.PeerCommand;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.PeerCommand;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;

@@ -2,8 +2,6 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Warning;
-import dev.parley.bus.Warning.Code;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
@@ -11,6 +9,8 @@ import dev.parley.libp2p.autonat.AutoNat.Reachability;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.mdns.TestLan;
 import dev.parley.libp2p.sim.Cluster;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.Warning.Code;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.PeerCommand;
-import dev.parley.bus.PeerCommand.Refused;
-import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.PeerCommand;
+import dev.parley.node.bus.PeerCommand.Refused;
+import dev.parley.node.http.HttpOptions;
 import dev.parley.protocol.Access;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -3,11 +3,11 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Outcomes;
-import dev.parley.bus.Submission;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
+import dev.parley.node.bus.Outcomes;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(VertxExtension.class)
 class P2pVerticleTest {
 
-  private static final String GOSSIP = "java:dev.parley.gossip.GossipVerticle";
-  private static final String SYNC = "java:dev.parley.sync.SyncVerticle";
+  private static final String GOSSIP = "java:dev.parley.node.replication.gossip.GossipVerticle";
+  private static final String SYNC = "java:dev.parley.node.replication.sync.SyncVerticle";
   private static final long MINUTE = 60_000;
 
   @TempDir private Path directory;

@@ -2,9 +2,9 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
 import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;

@@ -9,7 +9,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.api.OtherNode;
+import dev.parley.node.http.api.OtherNode;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;

@@ -1,9 +1,9 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Query;
-import dev.parley.bus.Roster;
-import dev.parley.bus.Submission.Source;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

@@ -1,5 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.BlockingEvents;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -12,9 +15,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.protocol.Address;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.BlockingEvents;
-import dev.parley.shell.Printable;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,13 +1,13 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.key.Passphrase;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.Progress;
 import dev.parley.client.archive.Archive;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
-import dev.parley.shell.Progress;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,15 +1,15 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.SecretFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatExport;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.history.LocalHistory;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

@@ -1,6 +1,9 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ContentText;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
@@ -22,9 +25,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;

@@ -2,14 +2,14 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.key.Passphrase;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.archive.Archive;
 import dev.parley.client.archive.ArchiveException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.TimeText;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

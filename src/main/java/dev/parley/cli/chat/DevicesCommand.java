@@ -1,14 +1,14 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.e2ee.MissingKeysException;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.BlockingEvents;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.LiveEvent.Interrupted;
 import dev.parley.client.chat.ChatEvent;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.BlockingEvents;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;

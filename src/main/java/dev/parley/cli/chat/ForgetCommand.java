@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 

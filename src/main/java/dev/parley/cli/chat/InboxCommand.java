@@ -1,6 +1,10 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
@@ -9,10 +13,6 @@ import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.history.Answer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ChatWindow;
 import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.LineEditor;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.ChatStorage;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.LineConsole;
-import dev.parley.shell.LineEditor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

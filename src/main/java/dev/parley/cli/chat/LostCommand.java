@@ -2,17 +2,17 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.key.NextKeyFile;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.chat.LockedOut;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 

@@ -1,14 +1,14 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.TypedText;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import java.util.Map;
 import java.util.function.Consumer;
 

@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.MessageFilter;
@@ -9,8 +11,6 @@ import dev.parley.client.chat.ChatPage;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileException;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

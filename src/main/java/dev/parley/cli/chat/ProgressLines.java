@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Progress;
 import dev.parley.client.Attachment;
 import dev.parley.client.files.FileProgress;
-import dev.parley.shell.Progress;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.Consumer;

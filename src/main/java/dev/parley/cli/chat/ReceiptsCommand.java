@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import io.vertx.core.json.JsonObject;
 
 /** {@code parley chat receipts}: shows or sets whether others learn what the user has read. */

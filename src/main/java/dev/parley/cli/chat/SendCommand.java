@@ -1,5 +1,9 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -10,10 +14,6 @@ import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

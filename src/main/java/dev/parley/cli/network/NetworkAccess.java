@@ -1,17 +1,17 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.FailureText;
 import dev.parley.node.UrlFile;
 import dev.parley.node.network.RootKeyFile;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.Transport;
-import dev.parley.netty.NettyContext;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;

@@ -1,6 +1,7 @@
 package dev.parley.libp2p.pubsub;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
@@ -11,7 +12,6 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
-import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.buffer.Buffer;

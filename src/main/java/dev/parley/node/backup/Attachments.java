@@ -1,7 +1,7 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileCheck;
-import dev.parley.files.FileDirectory;
+import dev.parley.node.files.FileCheck;
+import dev.parley.node.files.FileDirectory;
 import dev.parley.protocol.FileRef;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileCheck;
-import dev.parley.files.FileDirectory;
-import dev.parley.files.FileInspection;
 import dev.parley.node.backup.Attachments.Listed;
+import dev.parley.node.files.FileCheck;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FileInspection;
 import dev.parley.protocol.FileRef;
 import java.io.IOException;
 import java.io.Writer;

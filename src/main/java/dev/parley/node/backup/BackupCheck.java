@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileCheck;
 import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.backup.Manifest.Entry;
 import dev.parley.node.backup.Transfer.Content;
+import dev.parley.node.files.FileCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,10 +1,10 @@
 package dev.parley.node.backup;
 
 import dev.parley.base.Sizes;
-import dev.parley.bus.Warning.Code;
 import dev.parley.node.FailureText;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.db.Warnings;
+import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;

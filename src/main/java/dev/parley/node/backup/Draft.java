@@ -4,7 +4,7 @@ import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
 import dev.parley.node.backup.Manifest.Entry;
 import dev.parley.node.backup.Transfer.Content;
-import dev.parley.store.db.PinnedFiles.Version;
+import dev.parley.node.store.db.PinnedFiles.Version;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.parley.node.backup;
 
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
-import dev.parley.files.FileDirectory;
 import dev.parley.node.backup.Manifest.Entry;
+import dev.parley.node.files.FileDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;

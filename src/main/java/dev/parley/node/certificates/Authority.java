@@ -1,10 +1,10 @@
 package dev.parley.node.certificates;
 
 import dev.parley.base.Malformed;
-import dev.parley.http.tls.CertifiedKey;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.certificates.Challenges.Way;
 import dev.parley.node.certificates.Diagnosis.Rejection;
+import dev.parley.node.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;

@@ -1,6 +1,6 @@
 package dev.parley.node.certificates;
 
-import dev.parley.bus.Warning;
+import dev.parley.node.bus.Warning;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;

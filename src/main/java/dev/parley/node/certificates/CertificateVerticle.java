@@ -1,10 +1,10 @@
 package dev.parley.node.certificates;
 
-import dev.parley.bus.Warning;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.CannotStart;
 import dev.parley.node.FailureText;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;

@@ -1,9 +1,9 @@
 package dev.parley.node.certificates;
 
-import dev.parley.bus.Warning;
-import dev.parley.bus.Warning.Code;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.CertifiedKey;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.CertifiedKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,13 +1,13 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Invitation;
-import dev.parley.bus.NetworkClient;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.Query;
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.Roster;
 import dev.parley.client.JoinBudget;
 import dev.parley.client.ManyJoinsException;
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.NetworkClient;
+import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Roster;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;

@@ -1,11 +1,11 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Roster;
-import dev.parley.bus.RosterWatch;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.WriterClient;
 import dev.parley.crypto.JoinLink;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterWatch;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.WriterClient;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

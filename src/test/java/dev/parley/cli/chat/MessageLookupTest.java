@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
@@ -15,7 +16,6 @@ import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.files.FileUpload;
 import dev.parley.crypto.SigningKey;
-import dev.parley.shell.BlockingClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;

@@ -4,8 +4,6 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
-import dev.parley.bus.GroupOpsPage;
-import dev.parley.bus.Query;
 import dev.parley.cli.Shell;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
@@ -17,6 +15,8 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.GroupOpsPage;
+import dev.parley.node.bus.Query;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;

@@ -4,9 +4,9 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.base.netty.Channels;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Link;
-import dev.parley.netty.Channels;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

@@ -3,13 +3,13 @@ package dev.parley.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.files.FakeLiveness;
-import dev.parley.files.FileDirectory;
-import dev.parley.files.FileStore;
-import dev.parley.files.SampleFile;
 import dev.parley.node.backup.BackupJob.Result;
+import dev.parley.node.files.FakeLiveness;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FileStore;
+import dev.parley.node.files.SampleFile;
+import dev.parley.node.store.Records;
 import dev.parley.protocol.Pieces;
-import dev.parley.store.Records;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.parley.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Warning;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.db.Warnings;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.store.db.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

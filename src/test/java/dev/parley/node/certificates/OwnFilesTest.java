@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.parley.bus.Warning;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.history.FetchProgress;
-import dev.parley.shell.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
