@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -61,13 +62,23 @@ public final class ParleyClient {
   /** Null if the user has agreed to any number of joins. */
   private final JoinBudget joins;
 
+  private final Procedures procedures;
+  private final Consumer<Message> onStored;
+
   private ParleyClient(Vertx vertx, SignedRequests requests) {
-    this(vertx, requests, null, new JoinBudget());
+    this(vertx, new Procedures(vertx), requests, null, new JoinBudget(), stored -> {});
   }
 
   private ParleyClient(
-      Vertx vertx, SignedRequests requests, GroupClient.OpStore ops, JoinBudget joins) {
+      Vertx vertx,
+      Procedures procedures,
+      SignedRequests requests,
+      GroupClient.OpStore ops,
+      JoinBudget joins,
+      Consumer<Message> onStored) {
     this.vertx = vertx;
+    this.procedures = procedures;
+    this.onStored = onStored;
     this.requests = requests;
     this.ops = ops;
     this.joins = joins;
@@ -134,20 +145,32 @@ public final class ParleyClient {
 
   /** Sends a message. */
   public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
-    return send(to, draft, concern, 0);
+    return send(to, draft, concern, Conditions.NONE);
   }
 
-  /** Sends a message that replaces one with this signed time, and so must be signed later. */
-  @Internal
-  public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern, long replacedTs) {
-    return send(to, draft, concern, replacedTs, Conditions.NONE);
-  }
-
-  /** The same, but it fails with {@code moved_on} if one of the conditions does not hold. */
+  /** Sends a message that fails with {@code moved_on} if one of the conditions does not hold. */
   @Internal
   public Future<Receipt> send(
-      Recipient to, Draft draft, WriteConcern concern, long replacedTs, Conditions conditions) {
-    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions);
+      Recipient to, Draft draft, WriteConcern concern, Conditions conditions) {
+    return send(to, draft, concern, 0, conditions, signed -> {});
+  }
+
+  /**
+   * The same with more control.
+   *
+   * @param replacedTs the signed time of a message that it replaces, so that it is signed later
+   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
+   *     sent.
+   */
+  @Internal
+  public Future<Receipt> send(
+      Recipient to,
+      Draft draft,
+      WriteConcern concern,
+      long replacedTs,
+      Conditions conditions,
+      Consumer<Message> onSigned) {
+    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions, onSigned);
   }
 
   /** Sends a message whose answer was lost again, with the same id but with other conditions. */
@@ -158,11 +181,16 @@ public final class ParleyClient {
       Draft draft,
       WriteConcern concern,
       Conditions conditions) {
-    return send(to, draft, concern, lost::ts, conditions);
+    return send(to, draft, concern, lost::ts, conditions, signed -> {});
   }
 
   private Future<Receipt> send(
-      Recipient to, Draft draft, WriteConcern concern, LongSupplier time, Conditions conditions) {
+      Recipient to,
+      Draft draft,
+      WriteConcern concern,
+      LongSupplier time,
+      Conditions conditions,
+      Consumer<Message> onSigned) {
     boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
     JsonObject body = new JsonObject().put("msg_type", draft.type());
     if (!controlOnly) {
@@ -182,8 +210,15 @@ public final class ParleyClient {
                     path + concern.query(),
                     time,
                     signed -> message(to, kind, draft, signed),
+                    onSigned,
                     body,
-                    (json, message) -> AnswerReader.receipt(json, "msg_id", message)));
+                    this::stored));
+  }
+
+  private Receipt stored(JsonObject answer, Message message) {
+    Receipt receipt = AnswerReader.receipt(answer, "msg_id", message);
+    onStored.accept(message.stamped(receipt.hlc()));
+    return receipt;
   }
 
   private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
@@ -299,7 +334,18 @@ public final class ParleyClient {
   /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
   @Internal
   public ParleyClient keeping(GroupClient.OpStore ops) {
-    return new ParleyClient(vertx, requests, ops, joins);
+    return new ParleyClient(vertx, procedures, requests, ops, joins, onStored);
+  }
+
+  /**
+   * A client on the same connections that reports each message of its own that a node has stored.
+   *
+   * @param listener gets it with its stamp, before the sender does. It may block, and must not
+   *     throw.
+   */
+  @Internal
+  public ParleyClient reportingTo(Consumer<Message> listener) {
+    return new ParleyClient(vertx, procedures, requests, ops, joins, listener);
   }
 
   /**
@@ -307,7 +353,7 @@ public final class ParleyClient {
    * one change, after the user has agreed.
    */
   public ParleyClient allowingManyJoins() {
-    return new ParleyClient(vertx, requests, ops, null);
+    return new ParleyClient(vertx, procedures, requests, ops, null, onStored);
   }
 
   /**
@@ -452,7 +498,8 @@ public final class ParleyClient {
   /** A client on the same connections that signs with another key, such as that of a link. */
   @Internal
   public ParleyClient signedBy(SigningKey key) {
-    return new ParleyClient(vertx, requests.signedBy(key));
+    return new ParleyClient(
+        vertx, procedures, requests.signedBy(key), null, new JoinBudget(), stored -> {});
   }
 
   /** Signs and sends requests that this class has no method for. */
@@ -478,8 +525,15 @@ public final class ParleyClient {
     return requests.compute(work);
   }
 
+  /** Runs code that waits for answers. */
+  @Internal
+  public Procedures procedures() {
+    return procedures;
+  }
+
   /** Closes the client's connections. */
   public Future<Void> close() {
+    procedures.close();
     return requests.close();
   }
 

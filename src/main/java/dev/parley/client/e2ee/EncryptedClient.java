@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -128,9 +129,17 @@ public final class EncryptedClient {
    *     for none
    * @param isTargetShared for a reaction, edit or delete: whether the message that it changes is
    *     shared
+   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
+   *     sent.
    */
   @Internal
-  public record Delivery(WriteConcern concern, long replacedTs, boolean isTargetShared) {}
+  public record Delivery(
+      WriteConcern concern, long replacedTs, boolean isTargetShared, Consumer<Message> onSigned) {
+
+    public Delivery(WriteConcern concern, long replacedTs, boolean isTargetShared) {
+      this(concern, replacedTs, isTargetShared, signed -> {});
+    }
+  }
 
   /**
    * The client for everything that is not encrypted. Change groups with this one: it keeps the

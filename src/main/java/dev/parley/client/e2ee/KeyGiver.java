@@ -266,7 +266,7 @@ final class KeyGiver {
                           contacts.markKeyless(List.of(user));
                           return new NoEncryptionException(user);
                         }))
-        .compose(grant -> client.send(to.to(), grant, WriteConcern.ACCEPTED, 0, to.conditions()))
+        .compose(grant -> client.send(to.to(), grant, WriteConcern.ACCEPTED, to.conditions()))
         .compose(
             receipt ->
                 client.compute(

@@ -120,7 +120,7 @@ final class KeyMaker {
                 draft.isEmpty()
                     ? Future.succeededFuture()
                     : client
-                        .send(to.to(), draft.get(), concern, 0, to.conditions())
+                        .send(to.to(), draft.get(), concern, to.conditions())
                         .map(
                             receipt -> {
                               making.lastGrant = receipt.key();

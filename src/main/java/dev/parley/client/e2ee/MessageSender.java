@@ -143,7 +143,8 @@ final class MessageSender {
                       draft,
                       delivery.concern(),
                       delivery.replacedTs(),
-                      to.needing(stored.grant)))
+                      to.needing(stored.grant),
+                      delivery.onSigned()))
           .recover(
               failure -> {
                 lost = failure instanceof UnconfirmedException it ? it : null;

@@ -94,10 +94,10 @@ class DeletedTextsTest {
     Draft grant =
         Draft.control(17, Bytes.of(new byte[] {1})).with(Directive.to(List.of(bensAddress)));
     Conditions believed = new Conditions(null, rosterCursor(), Map.of(), null);
-    await(ada.send(ben, grant, WriteConcern.COMMITTED, 0, believed));
+    await(ada.send(ben, grant, WriteConcern.COMMITTED, believed));
     network.addPerson(Role.MEMBER);
 
-    Throwable refusal = Wait.failure(ada.send(ben, grant, WriteConcern.COMMITTED, 0, believed));
+    Throwable refusal = Wait.failure(ada.send(ben, grant, WriteConcern.COMMITTED, believed));
 
     assertThat(((ApiException) refusal).problem().getJsonArray("changed"))
         .containsExactly("roster");

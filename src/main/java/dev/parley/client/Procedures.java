@@ -1,0 +1,170 @@
+package dev.parley.client;
+
+import dev.parley.base.Internal;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs procedures: code that reads from top to bottom, and waits for the node and the disk. They
+ * run on the client's own threads, never on an event loop. A blocking client runs them on the
+ * caller's thread. Thread-safe.
+ *
+ * <pre>{@code
+ * Future<String> title = client.procedures().call(() -> titleOf(await(client.groups().ops(chat))));
+ * }</pre>
+ */
+@Internal
+public final class Procedures {
+
+  /** How many calls of a program run at the same time. Further ones wait for their turn. */
+  private static final int MAX_CALLS = 32;
+
+  private static final long IDLE_SECONDS = 10;
+
+  /** A procedure without a result. */
+  public interface Task {
+    void run() throws Exception;
+  }
+
+  private static final class Worker extends Thread {
+    Worker(Runnable work) {
+      super(work, "parley-client");
+      setDaemon(true);
+    }
+  }
+
+  /** Null for a blocking client. */
+  private final Vertx vertx;
+
+  private final ThreadPoolExecutor calls =
+      new ThreadPoolExecutor(
+          MAX_CALLS,
+          MAX_CALLS,
+          IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Worker::new);
+
+  private final ThreadPoolExecutor steps =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          Worker::new);
+
+  Procedures(Vertx vertx) {
+    this.vertx = vertx;
+    calls.allowCoreThreadTimeOut(true);
+  }
+
+  /** Runs the procedure of a public method. Within another procedure, it is an ordinary call. */
+  public <T> Future<T> call(Callable<T> procedure) {
+    return Thread.currentThread() instanceof Worker ? runHere(procedure) : submit(calls, procedure);
+  }
+
+  /** The same without a result. */
+  public Future<Void> run(Task procedure) {
+    return call(withoutResult(procedure));
+  }
+
+  /**
+   * Runs a procedure beside the caller, without waiting for a turn. It is for the client's
+   * background work, and for steps that other procedures may be waiting for.
+   */
+  public <T> Future<T> spawn(Callable<T> procedure) {
+    return submit(steps, procedure);
+  }
+
+  /** The same without a result. */
+  public Future<Void> start(Task procedure) {
+    return spawn(withoutResult(procedure));
+  }
+
+  /** Waits for a result, or throws the failure as it is. Only a procedure may call it. */
+  public static <T> T await(Future<T> answer) {
+    CountDownLatch done = new CountDownLatch(1);
+    answer.onComplete(result -> done.countDown());
+    try {
+      if (!answer.isComplete()) {
+        done.await();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClosedException(e);
+    }
+    return answer.succeeded()
+        ? answer.result()
+        : Procedures.<T, RuntimeException>rethrow(answer.cause());
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T, E extends Throwable> T rethrow(Throwable failure) throws E {
+    throw (E) failure;
+  }
+
+  private static Callable<Void> withoutResult(Task procedure) {
+    return () -> {
+      procedure.run();
+      return null;
+    };
+  }
+
+  private static <T> Future<T> runHere(Callable<T> procedure) {
+    try {
+      return Future.succeededFuture(procedure.call());
+    } catch (Throwable e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  private <T> Future<T> submit(Executor threads, Callable<T> procedure) {
+    if (vertx == null) {
+      return runHere(procedure);
+    }
+    try {
+      Call<T> call = new Call<>(vertx.getOrCreateContext(), procedure, Promise.promise());
+      threads.execute(call);
+      return call.result.future();
+    } catch (RejectedExecutionException e) {
+      return Future.failedFuture(new ClosedException(e));
+    }
+  }
+
+  /** A procedure whose result goes to the context of its caller. */
+  private record Call<T>(Context caller, Callable<T> procedure, Promise<T> result)
+      implements Runnable {
+
+    @Override
+    public void run() {
+      finish(runHere(procedure));
+    }
+
+    void finish(Future<T> outcome) {
+      try {
+        caller.runOnContext(turn -> result.handle(outcome));
+      } catch (RejectedExecutionException vertxIsClosed) {
+        result.handle(outcome);
+      }
+    }
+  }
+
+  /** Ends all procedures with a {@link ClosedException}. */
+  void close() {
+    steps.shutdownNow();
+    for (Runnable waiting : calls.shutdownNow()) {
+      ((Call<?>) waiting).finish(Future.failedFuture(new ClosedException(null)));
+    }
+  }
+}
