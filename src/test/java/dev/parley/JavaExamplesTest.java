@@ -8,6 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Account;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
@@ -15,6 +16,7 @@ import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.Wallet;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Address;
 import io.vertx.core.Promise;
@@ -30,11 +32,13 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +63,7 @@ public class JavaExamplesTest {
   private static final List<String> PAGES =
       List.of("build/embedding.md", "build/java-client.md", "build/bots.md");
   private static final Pattern PRINTS = Pattern.compile("// prints (.*)");
+  private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
   private static final String IMPORTS =
       """
       import dev.parley.client.*;
@@ -122,6 +127,16 @@ public class JavaExamplesTest {
                   "http", JsonObject.of("port", 0),
                   "p2p", JsonObject.of("listen", JsonArray.of("/ip4/127.0.0.1/tcp/0"))),
               true);
+    }
+
+    /** Creates the directory, and the key file that the snippet opens. */
+    private void createFiles(Snippet snippet) throws IOException {
+      Files.createDirectories(home);
+      Matcher opened = KEY_FILE.matcher(snippet.code());
+      if (opened.find()) {
+        Path file = home.resolve(opened.group(1));
+        Wallet.create(file, key, "try".toCharArray(), Wallet.Cost.LIGHT, new SecureRandom());
+      }
     }
 
     protected abstract void run() throws Exception;
@@ -212,7 +227,7 @@ public class JavaExamplesTest {
   void a_snippet_runs_and_prints_what_it_says(Snippet snippet) throws Exception {
     Given example = (Given) compiled.loadClass(snippet.name()).getConstructor().newInstance();
     try {
-      Files.createDirectories(example.home);
+      example.createFiles(snippet);
       example.run();
       for (String text : PRINTS.matcher(snippet.code()).results().map(it -> it.group(1)).toList()) {
         await()
@@ -230,8 +245,9 @@ public class JavaExamplesTest {
         snippets().stream().filter(it -> it.code().contains("bot.cursor")).findAny().orElseThrow();
     Given bot = (Given) compiled.loadClass(snippet.name()).getConstructor().newInstance();
     try {
-      Files.createDirectories(bot.home);
-      ChatStorage storage = ChatStorage.beside(bot.home.resolve("bot.json"), bot.key);
+      bot.createFiles(snippet);
+      ChatStorage storage =
+          Account.open(bot.home.resolve("bot.json"), "try"::toCharArray).storage();
       ChatClient before = ChatClient.create(bot.vertx, bot.options, storage);
       before.encrypted().keys().publish().await();
       Promise<ChatEvent> ready = Promise.promise();

@@ -1,5 +1,6 @@
 package dev.parley.crypto;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 
 /** An invalid key, key file, wallet or mnemonic; the message is for the user. */
@@ -8,7 +9,8 @@ public final class InvalidKey extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  InvalidKey(String message) {
+  @Internal
+  public InvalidKey(String message) {
     super(message);
   }
 }

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ChatSetting;
+import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
@@ -20,13 +21,12 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** {@code parley chat}: sends and reads messages through a node. */
 public final class ChatCommand extends Command implements Callable<Integer> {
 
   static final String RECIPIENT = "PEER_OR_GROUP";
-
-  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
 
   private final UserKeyFile keyFile = new UserKeyFile(this);
   private final Argument<List<URI>> nodes =
@@ -34,13 +34,13 @@ public final class ChatCommand extends Command implements Callable<Integer> {
               "--node",
               "URL",
               URI.class,
-              "The node, by default " + DEFAULT_NODE + ".",
+              "The node, by default PARLEY_NODE, the one that `join` has remembered, or "
+                  + DefaultNode.LOCAL
+                  + ".",
               "Repeatable: if a node fails, the next one is used.")
           .inherited();
   private final Argument<Boolean> json = jsonLinesFlag().inherited();
   private final InteractiveChat interactive = new InteractiveChat(this);
-
-  private SigningKey key;
 
   public ChatCommand() {
     super("Send and read messages, interactively or with the commands below.");
@@ -102,12 +102,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** The same with another default for the node. */
   BlockingClient open(URI node) {
-    return BlockingClient.blocking(options(node, key()), storage());
+    return BlockingClient.blocking(options(() -> node, key()), storage());
   }
 
   /** The same with a throwaway key, so it needs no key file. */
   BlockingClient openAnonymously(URI node) {
-    return BlockingClient.blocking(options(node, SigningKey.random()));
+    return BlockingClient.blocking(options(() -> node, SigningKey.random()));
   }
 
   /** Connects, and keeps the messages that are read. */
@@ -117,7 +117,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** The same with another default for the node. */
   BlockingClient openWithHistory(URI node) {
-    return BlockingClient.blocking(options(node, key()), storageWithHistory());
+    return BlockingClient.blocking(options(() -> node, key()), storageWithHistory());
   }
 
   /** Connects with the history, so that a delete that arrives erases its message there. */
@@ -141,7 +141,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** What this device stores for the user, without the history. It needs no node. */
   ChatStorage storage() {
-    return keyFile.storage(key());
+    return keyFile.account().storage();
   }
 
   UserKeyFile keyFile() {
@@ -166,24 +166,25 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   ChatStorage storageWithHistory() {
-    return storage().withHistory(keyFile.history(key()));
+    return keyFile.storageWithHistory();
   }
 
   /** Asks for the passphrase once. */
   SigningKey key() {
-    if (key == null) {
-      key = keyFile.unlock();
-    }
-    return key;
+    return keyFile.account().key();
   }
 
   private ClientOptions options() {
-    return options(DEFAULT_NODE, key());
+    return options(() -> keyFile.account().node().orElse(DefaultNode.LOCAL), key());
   }
 
-  private ClientOptions options(URI byDefault, SigningKey signer) {
+  private ClientOptions options(Supplier<URI> byDefault, SigningKey signer) {
+    List<URI> urls =
+        nodes.get().isEmpty()
+            ? List.of(DefaultNode.inEnvironment(this).orElseGet(byDefault))
+            : nodes.get();
     try {
-      return ClientOptions.of(nodes.get().isEmpty() ? List.of(byDefault) : nodes.get(), signer);
+      return ClientOptions.of(urls, signer);
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     }

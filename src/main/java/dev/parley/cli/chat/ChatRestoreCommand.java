@@ -65,9 +65,7 @@ final class ChatRestoreCommand extends Command implements Callable<Void> {
       err().flush();
       keyFile.create(key, light.get() ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
     }
-    archive.restore(
-        keyFile.storage(key).withHistory(keyFile.history(key)),
-        ChatBackupCommand.progress("restoring", err()));
+    archive.restore(chat.storageWithHistory(), ChatBackupCommand.progress("restoring", err()));
     Archive.Contents contents = archive.contents();
     JsonObject json =
         ChatBackupCommand.json(key.address(), contents).put("skipped_files", contents.files());

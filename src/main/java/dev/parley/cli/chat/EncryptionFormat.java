@@ -28,8 +28,8 @@ final class EncryptionFormat {
     } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
       return "Your keys for encrypted messages were made or replaced on another device, "
           + ChatFormat.date(elsewhere.since())
-          + ". Give your newest twelve words to `parley chat keys enter`. If they"
-          + " are lost: `parley chat keys reset`.";
+          + ". Use a new copy of its key file, or give your newest twelve words to"
+          + " `parley chat keys enter`. If both are lost: `parley chat keys reset`.";
     } else if (status instanceof KeyStatus.Unpublished unpublished) {
       return unpublished.seenBefore()
           ? "The node shows no key of yours for encrypted messages, although you have published one."

@@ -53,9 +53,9 @@ final class LostCommand extends Command implements Callable<Void> {
   private void lockOut(NextKeyFile next, JoinLink by) throws IOException {
     try (BlockingClient old =
         by == null ? chat.openWithHistory() : chat.openWithHistory(by.node())) {
-      SigningKey key = next.exists() ? resume(next) : begin(next, old, by);
-      UserKeyFile file = next.keyFile();
-      ChatStorage storage = file.storage(key).withHistory(file.history(key));
+      UserKeyFile file = next.exists() ? resume(next) : begin(next, old, by);
+      SigningKey key = file.account().key();
+      ChatStorage storage = file.storageWithHistory();
       KeyChangeClient changes = old.chat().keyChanges();
       LockedOut left =
           old.await(by == null ? changes.lockOut(key, storage) : changes.lockOut(key, storage, by));
@@ -65,13 +65,13 @@ final class LostCommand extends Command implements Callable<Void> {
     }
   }
 
-  private SigningKey resume(NextKeyFile next) {
+  private UserKeyFile resume(NextKeyFile next) {
     err().println("Going on with the new key whose words you were shown.");
     err().flush();
-    return next.keyFile().unlock();
+    return next.keyFile();
   }
 
-  private SigningKey begin(NextKeyFile next, BlockingClient old, JoinLink by) throws IOException {
+  private UserKeyFile begin(NextKeyFile next, BlockingClient old, JoinLink by) throws IOException {
     if (by != null) {
       old.await(old.chat().links().look(by));
     } else if (!old.isPrivate()) {

@@ -88,7 +88,7 @@ final class DirectFlags {
   DirectOptions options() {
     DirectOptions options = DirectOptions.DEFAULT;
     if (key.get() != null) {
-      options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).unlock());
+      options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).account().key());
     }
     long largest = size(maxFile.get());
     return largest == 0 ? options : options.withDownloads(downloads.get(), largest);

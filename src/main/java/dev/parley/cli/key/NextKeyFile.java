@@ -7,6 +7,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.protocol.Address;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -51,7 +53,7 @@ public final class NextKeyFile {
    *
    * @param light whether the passphrase is checked with less memory and CPU
    */
-  public SigningKey create(boolean light, Consumer<Mnemonic> show) throws IOException {
+  public UserKeyFile create(boolean light, Consumer<Mnemonic> show) throws IOException {
     Path draft = sibling(".next.tmp");
     delete(draft);
     Files.createDirectories(draft);
@@ -59,10 +61,14 @@ public final class NextKeyFile {
     SigningKey key = words.key(0);
     UserKeyFile made = present.at(draft.resolve(file.getFileName()));
     made.create(key, light ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
-    OwnKeys.create(made.deviceStore(key), words);
+    OwnKeys.create(made.account().storage().keys(), words);
+    Optional<URI> node = present.account().node();
+    if (node.isPresent()) {
+      made.account().rememberNode(node.get());
+    }
     show.accept(words);
     Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
-    return key;
+    return keyFile().unlockedWith(key);
   }
 
   /** Notes that the lock-out is done, and only {@link #moveInPlace} is left. */

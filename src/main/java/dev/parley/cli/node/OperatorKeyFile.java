@@ -100,7 +100,7 @@ final class OperatorKeyFile {
   /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
     if (key != null && key.get() != null) {
-      return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
+      return Optional.of(new UserKeyFile(command, key, passphraseFile).account().key());
     }
     Path file = nodeKey.get() == null ? directory().resolve("node.key") : nodeKey.get();
     if (!Files.isReadable(file)) {

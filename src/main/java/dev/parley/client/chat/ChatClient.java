@@ -19,6 +19,7 @@ import dev.parley.client.conversation.Actions;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileClient;
@@ -55,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * users. Thread-safe; no method blocks, unless it is built on {@link ParleyClient#blocking}.
  *
  * <pre>{@code
- * ChatClient chat = ChatClient.create(vertx, options, ChatStorage.beside(keyFile, key));
+ * ChatClient chat = ChatClient.create(vertx, options, account.storage());
  * chat.incoming().handler(message -> chat.reply(message, "You said: " + message.text()));
  * }</pre>
  */
@@ -240,10 +241,34 @@ public final class ChatClient {
    * The texts and files that others write to the user from now on, in all chats. An undecrypted
    * message comes when its key does. One that cannot be processed is left out. The log warns of
    * that, and of each outage. Use {@link #events} to see these too, or to resume after a restart.
+   *
+   * <p>The stream fails with a {@link MissingKeysException} if the user's keys are {@link
+   * KeyStatus.Elsewhere}, since it could decrypt nothing.
    */
   public ReadStream<ChatMessage> incoming() {
     ChatFeed feed = new ChatFeed(client, reader);
-    return client.plain().events(null, event -> apply(feed, event).map(this::incoming));
+    return client
+        .plain()
+        .events(
+            null,
+            event -> requireKeys(event).compose(here -> apply(feed, event)).map(this::incoming));
+  }
+
+  /** Checks the keys after each connection, and when the user's identity has changed. */
+  private Future<?> requireKeys(LiveEvent event) {
+    boolean isOwnIdentity =
+        event instanceof LiveEvent.NewIdentity it && it.identity().author().equals(address());
+    if (!isOwnIdentity && !(event instanceof LiveEvent.Ready)) {
+      return Future.succeededFuture();
+    }
+    return client
+        .keys()
+        .check()
+        .transform(
+            status ->
+                status.result() instanceof KeyStatus.Elsewhere elsewhere
+                    ? Future.failedFuture(new MissingKeysException(elsewhere))
+                    : Future.succeededFuture());
   }
 
   /** Events are the clock of a running client, so they also start its regular work. */

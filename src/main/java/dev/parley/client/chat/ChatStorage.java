@@ -39,8 +39,10 @@ public record ChatStorage(
   /**
    * The encrypted files that {@code parley chat} keeps beside a key file: {@code FILE.e2ee} with
    * {@code FILE.e2ee.d}, {@code FILE.groups}, {@code FILE.shared}, {@code FILE.chats}, {@code
-   * FILE.uploads} and {@code FILE.nodes}. It keeps no history.
+   * FILE.uploads} and {@code FILE.nodes}. It keeps no history. Programs get it from {@link
+   * Account#storage}.
    */
+  @Internal
   public static ChatStorage beside(Path keyFile, SigningKey key) {
     return new ChatStorage(
         new EncryptedFile(sibling(keyFile, ".e2ee"), key),

@@ -25,6 +25,7 @@ public final class MissingKeysException extends RuntimeException {
     return status instanceof KeyStatus.Elsewhere elsewhere
         ? "your keys for encrypted messages were made or replaced on another device, at "
             + elsewhere.since()
+            + "; use a new copy of that device's key file, or enter your newest twelve words"
         : "this device has no keys for encrypted messages";
   }
 }
