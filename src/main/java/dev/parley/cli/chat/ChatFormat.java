@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ContentText;
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;

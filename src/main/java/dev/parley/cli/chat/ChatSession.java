@@ -1,16 +1,16 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ChatSetting;
-import dev.parley.cli.chat.screen.DeviceLines;
-import dev.parley.cli.chat.screen.EmojiNames;
 import dev.parley.cli.chat.screen.GroupChanges;
-import dev.parley.cli.chat.screen.HistorySetting;
 import dev.parley.cli.chat.screen.LinkCommands;
 import dev.parley.cli.chat.screen.LocalFile;
-import dev.parley.cli.chat.screen.NewKeyCommands;
-import dev.parley.cli.chat.screen.Notices;
-import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.cli.chat.screen.TypedLine;
+import dev.parley.cli.chat.text.ChatSetting;
+import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.chat.text.EmojiNames;
+import dev.parley.cli.chat.text.HistorySetting;
+import dev.parley.cli.chat.text.NewKeyCommands;
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.chat.text.TimerText;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.BlockingEvents;

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ChatSetting;
+import dev.parley.cli.chat.text.ChatSetting;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.FetchText;
+import dev.parley.cli.chat.text.FetchText;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.HistorySetting;
-import dev.parley.cli.chat.screen.NewKeyCommands;
+import dev.parley.cli.chat.text.HistorySetting;
+import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;

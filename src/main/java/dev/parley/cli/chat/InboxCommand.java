@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.chat.text.DeviceLines;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ChatWindow;
-import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.chat.text.DeviceLines;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;

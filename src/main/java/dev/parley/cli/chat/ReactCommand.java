@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.EmojiNames;
+import dev.parley.cli.chat.text.EmojiNames;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.e2ee.EncryptedClient.Sent;

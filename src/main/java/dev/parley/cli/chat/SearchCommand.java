@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.CheckedSearch;
-import dev.parley.cli.chat.screen.FetchText;
 import dev.parley.cli.chat.screen.SearchQuery;
+import dev.parley.cli.chat.text.FetchText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;

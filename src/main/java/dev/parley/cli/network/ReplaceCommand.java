@@ -1,6 +1,6 @@
 package dev.parley.cli.network;
 
-import dev.parley.cli.chat.screen.TimerText;
+import dev.parley.cli.chat.text.TimerText;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;

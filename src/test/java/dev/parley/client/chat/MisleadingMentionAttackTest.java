@@ -3,7 +3,7 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.chat.screen.ContentText;
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;

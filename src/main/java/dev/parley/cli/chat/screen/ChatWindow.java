@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.Key.Press;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import java.nio.file.Path;

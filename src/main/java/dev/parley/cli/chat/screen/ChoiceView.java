@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.chat.Entry;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.chat.Names;
 import dev.parley.client.network.Colleague;

@@ -1,6 +1,11 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.text.ChatSetting;
+import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.chat.text.HistorySetting;
+import dev.parley.cli.chat.text.NewKeyCommands;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;

@@ -1,5 +1,7 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.text.EmojiNames;
+import dev.parley.cli.chat.text.TypedText;
 import dev.parley.client.chat.Chat;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;

@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import dev.parley.base.Malformed;
 import dev.parley.cli.chat.screen.Choice.Line;
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.text.HistorySetting;
 import dev.parley.client.GroupClient;
 import dev.parley.client.Receipt;
 import dev.parley.protocol.Address;

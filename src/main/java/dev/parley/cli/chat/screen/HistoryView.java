@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.Pane.ScrollPosition;
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.chat.Chat;

@@ -2,6 +2,7 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
 import dev.parley.cli.chat.screen.Key.Press;
+import dev.parley.cli.chat.text.EmojiNames;
 import dev.parley.client.Content;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;

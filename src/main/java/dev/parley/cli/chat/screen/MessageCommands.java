@@ -2,6 +2,10 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Emoji;
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.chat.text.EmojiNames;
+import dev.parley.cli.chat.text.TimerText;
+import dev.parley.cli.chat.text.TypedText;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;

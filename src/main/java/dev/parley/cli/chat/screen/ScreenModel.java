@@ -1,6 +1,11 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.chat.text.FetchText;
+import dev.parley.cli.chat.text.NewKeyCommands;
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.chat.text.TypedText;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;

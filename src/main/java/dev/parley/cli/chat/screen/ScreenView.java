@@ -1,6 +1,8 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
+import dev.parley.cli.chat.text.FetchText;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatModel.Connection;

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.conversation.Markdown;

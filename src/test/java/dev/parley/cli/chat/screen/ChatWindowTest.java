@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;

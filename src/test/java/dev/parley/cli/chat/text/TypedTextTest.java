@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.base.Emoji;
 import dev.parley.base.Malformed;
@@ -9,7 +9,7 @@ import java.util.Map;
 public final class EmojiNames {
 
   /** The reactions on the keys 1 to 6. */
-  static final List<String> QUICK = List.of("👍", "❤️", "😂", "😮", "😢", "🙏");
+  public static final List<String> QUICK = List.of("👍", "❤️", "😂", "😮", "😢", "🙏");
 
   private static final Map<String, String> BY_NAME =
       Map.ofEntries(
@@ -30,7 +30,7 @@ public final class EmojiNames {
           Map.entry(":check:", "✅"),
           Map.entry(":x:", "❌"));
 
-  static final List<String> NAMES = BY_NAME.keySet().stream().sorted().toList();
+  public static final List<String> NAMES = BY_NAME.keySet().stream().sorted().toList();
 
   private EmojiNames() {}
 

@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 public record TypedText(Markup markup, List<String> warnings) {
 
-  static final String ALL = "all";
+  public static final String ALL = "all";
 
   /** A way to write a user after the at sign. */
   private record Label(String text, Address user) {}
@@ -84,7 +84,7 @@ public record TypedText(Markup markup, List<String> warnings) {
   }
 
   /** What to type after the at sign to mention a user with this name. */
-  static String label(Address user, String name) {
+  public static String label(Address user, String name) {
     return isReserved(name) ? user.toString() : name;
   }
 

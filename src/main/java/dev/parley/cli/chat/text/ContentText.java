@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
@@ -45,13 +45,13 @@ public final class ContentText {
   }
 
   /** The names and sizes of files, and how to save them unless they have expired. */
-  static String labels(List<Attachment> files, String save) {
+  public static String labels(List<Attachment> files, String save) {
     return files.stream().map(Attachment::label).collect(Collectors.joining(" "))
         + (files.stream().allMatch(Attachment::isExpired) ? "" : save);
   }
 
   /** A mention, with the reader's own name for the user. */
-  static String of(Mention mention, Function<Address, String> name) {
+  public static String of(Mention mention, Function<Address, String> name) {
     return '@' + (mention.isAll() ? TypedText.ALL : name.apply(mention.user()));
   }
 

@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.UnreachableException;
@@ -11,7 +11,8 @@ public final class Notices {
 
   public static final String NOBODY_BLOCKED = "You have blocked nobody.";
 
-  static final String NOT_INVITED = "You are not in this private network. Ask one of its admins.";
+  public static final String NOT_INVITED =
+      "You are not in this private network. Ask one of its admins.";
 
   private Notices() {}
 
@@ -20,7 +21,7 @@ public final class Notices {
   }
 
   /** A one-line description of a failure. */
-  static String of(Throwable failure) {
+  public static String of(Throwable failure) {
     if (failure instanceof UnreachableException) {
       return "No connection. Try again later.";
     }
@@ -31,7 +32,7 @@ public final class Notices {
   }
 
   /** Advice for when this device lacks the user's keys; empty if it has them. */
-  static String of(KeyStatus status) {
+  public static String of(KeyStatus status) {
     if (status instanceof KeyStatus.Elsewhere) {
       return "Your keys for encrypted messages are on another device. Give your newest twelve"
           + " words to `parley chat keys enter`.";

@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.base.Malformed;
 import dev.parley.cli.shell.Printable;
@@ -46,7 +46,7 @@ public final class NewKeyCommands {
   }
 
   /** A line for each person in a chat who has lately replaced the keys for encrypted messages. */
-  static Future<List<String>> newSecrets(ChatClient client, Recipient open) {
+  public static Future<List<String>> newSecrets(ChatClient client, Recipient open) {
     return client
         .encrypted()
         .newSecrets(open)

@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;

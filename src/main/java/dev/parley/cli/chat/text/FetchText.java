@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.text;
 
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.history.FetchProgress;
@@ -30,7 +30,7 @@ public final class FetchText {
   }
 
   /** What a search can't find, although events bring the new messages. */
-  static List<String> gaps(FetchProgress now) {
+  public static List<String> gaps(FetchProgress now) {
     List<String> lines = new ArrayList<>();
     if (now.reached() != null) {
       lines.add(
