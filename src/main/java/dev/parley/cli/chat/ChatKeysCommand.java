@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -102,9 +103,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
   }
 
   private void print(KeyStatus status) {
-    out()
-        .println(
-            chat.json() ? EncryptionFormat.json(status).encode() : EncryptionFormat.of(status));
+    out().println(chat.json() ? EncryptionFormat.json(status).encode() : Notices.of(status));
     out().flush();
   }
 }

@@ -40,7 +40,7 @@ final class EventsCommand extends Command implements Callable<Void> {
             // Going on with a broken disk would make a script miss all events.
             link.await(Future.failedFuture(failed.cause()));
           }
-          err().println(ChatArrivals.describe(failed));
+          err().println(describe(failed));
         } else if (event instanceof ChatEvent.Other it && it.event() instanceof Interrupted lost) {
           err().println(Printable.of(lost.reason()) + "; trying again");
         } else {
@@ -49,5 +49,11 @@ final class EventsCommand extends Command implements Callable<Void> {
         }
       }
     }
+  }
+
+  private static String describe(ChatEvent.Failed failed) {
+    String where = failed.chat() == null ? "" : " in the chat " + failed.chat();
+    String reason = Printable.of(String.valueOf(failed.cause().getMessage()));
+    return "An event" + where + " was skipped: " + reason;
   }
 }

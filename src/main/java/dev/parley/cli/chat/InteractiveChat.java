@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.interactive.LineChat;
+import dev.parley.cli.chat.interactive.SlashCommand;
 import dev.parley.cli.chat.screen.ChatWindow;
 import dev.parley.cli.chat.text.DeviceLines;
 import dev.parley.cli.shell.Argument;
@@ -54,9 +56,9 @@ final class InteractiveChat {
       }
     }
     try (BlockingClient link = BlockingClient.open(options, storage);
-        LineConsole screen = LineConsole.of(command, ChatSession.NAMES)) {
+        LineConsole screen = LineConsole.of(command, SlashCommand.NAMES)) {
       listDevice(link);
-      return new ChatSession(link, screen, !keepUnread.get()).call();
+      return new LineChat(screen, link.chat(), Path.of(""), !keepUnread.get()).run();
     }
   }
 }

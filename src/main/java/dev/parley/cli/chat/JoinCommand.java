@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.shell.Argument;
@@ -132,7 +133,7 @@ final class JoinCommand extends Command implements Runnable {
       askForName(node);
     }
     if (!(status instanceof KeyStatus.Ready)) {
-      err().println(EncryptionFormat.of(status));
+      err().println(Notices.of(status));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -63,7 +64,7 @@ final class ReadCommand extends Command implements Runnable {
   private void explainOwnKeys(BlockingClient link, ChatPage page) {
     if (page.all().stream().anyMatch(one -> one.protection() instanceof Protection.Unreadable)
         && link.await(link.encrypted().keys().status()) instanceof KeyStatus.Elsewhere status) {
-      err().println(EncryptionFormat.of(status));
+      err().println(Notices.of(status));
     }
   }
 }

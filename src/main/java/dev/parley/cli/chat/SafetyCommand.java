@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.e2ee.SafetyNumber;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
@@ -44,7 +45,7 @@ final class SafetyCommand extends Command implements Runnable {
         out().println(json.encode());
       } else {
         out().println(number);
-        since.ifPresent(time -> err().println("You verified it on " + ChatFormat.date(time) + '.'));
+        since.ifPresent(time -> err().println("You verified it on " + TimeText.date(time) + '.'));
       }
       out().flush();
     }

@@ -19,6 +19,10 @@ public final class TimeText {
     return of(DATE, ChatMessage.time(ms));
   }
 
+  public static String date(Instant time) {
+    return of(DATE, time);
+  }
+
   public static String of(DateTimeFormatter form, Instant time) {
     // ZoneId.systemDefault() would read Java's time zone database a second time.
     return form.format(localTime(time, TimeZone.getDefault()));

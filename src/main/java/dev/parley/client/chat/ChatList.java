@@ -142,7 +142,7 @@ public final class ChatList {
     return chats.values().stream().filter(chat -> !chat.accepted).toList();
   }
 
-  Optional<Chat> find(Recipient recipient) {
+  public Optional<Chat> find(Recipient recipient) {
     return Optional.ofNullable(chats.get(recipient));
   }
 

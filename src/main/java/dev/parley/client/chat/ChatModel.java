@@ -64,6 +64,9 @@ public final class ChatModel {
 
     default void connected() {}
 
+    /** The model has applied a live event. It may still be loading the names for it. */
+    default void applied(ChatEvent event) {}
+
     /** Another device of the user is new in the list of {@link ChatList#settings}. */
     default void newDevice() {}
 
@@ -285,6 +288,11 @@ public final class ChatModel {
     return (bytes > SMALL_FILES_BYTES ? uploads : outbox).send(chat, message);
   }
 
+  /** The number of messages and changes that wait to be sent. */
+  public int unsent() {
+    return outbox.size() + uploads.size();
+  }
+
   /**
    * Cancels a chat's messages that have files or wait for the peer's key; false if there are none.
    */
@@ -404,7 +412,7 @@ public final class ChatModel {
    * Whether the model is neither loading nor sending. Events may still be on their way, and
    * messages may wait for a connection. Any thread may call it.
    */
-  boolean idle() {
+  public boolean idle() {
     return pending.get() == 0;
   }
 }

@@ -68,6 +68,7 @@ final class LiveFeed {
     } else if (event instanceof ChatEvent.Other it) {
       show(it.event());
     }
+    model.listener.applied(event);
   }
 
   /** A change is not unread. Only the line about a new timer moves its chat up. */

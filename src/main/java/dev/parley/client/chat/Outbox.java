@@ -60,10 +60,14 @@ final class Outbox {
     this.model = model;
   }
 
+  int size() {
+    return letters.size() + parked.size();
+  }
+
   /** Sends a message; returns false if too many are waiting already. */
   boolean send(Chat chat, Outgoing message) {
     boolean isFull =
-        letters.size() + parked.size() >= MAX_WAITING
+        size() >= MAX_WAITING
             || !message.files().isEmpty()
                 && letters.stream()
                         .filter(
@@ -90,7 +94,7 @@ final class Outbox {
 
   /** The same for a delete, with the user's files to withdraw. */
   boolean change(Chat chat, Content content, List<MessageState> targets, List<Attachment> files) {
-    if (letters.size() + parked.size() >= MAX_WAITING) {
+    if (size() >= MAX_WAITING) {
       return false;
     }
     Posted change =

@@ -2,6 +2,8 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Names;
+import dev.parley.client.network.Colleague;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -45,7 +47,9 @@ final class ChoiceView {
 
   private String text(Choice.Line line) {
     if (line.chat() == null) {
-      return Colleagues.label(line.colleague());
+      // The address comes first, since anybody can take any name.
+      Colleague person = line.colleague();
+      return Names.shortened(person.address().toString()) + "  " + Cells.visible(person.name());
     }
     String chat = model.names.of(line.chat());
     if (line.message() == null) {

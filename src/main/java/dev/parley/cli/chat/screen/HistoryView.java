@@ -1,12 +1,12 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.interactive.InteractiveModel;
 import dev.parley.cli.chat.screen.Pane.ScrollPosition;
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
-import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.conversation.ChatTimer;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -236,15 +236,8 @@ final class HistoryView {
 
   private List<AttributedString> updates(long after, long until) {
     return chat.updates(after, until).stream()
-        .map(update -> aside("· " + describe(update)))
+        .map(update -> aside("· " + model.describe(update)))
         .toList();
-  }
-
-  private String describe(GroupUpdate update) {
-    boolean isJoin = update.action() == GroupUpdate.Action.JOINED;
-    boolean isByOther = !(isJoin ? update.op().target() : update.actor()).equals(model.self);
-    return update.describe(
-        user -> isByOther && user.equals(model.self) ? "you" : model.names.of(user));
   }
 
   /** A line whose mark is left of the indent, where the text of a message cannot imitate it. */
@@ -285,19 +278,16 @@ final class HistoryView {
     if (entry.content() instanceof Content.Text text) {
       view.add(text.text(), text.markup());
       if (!text.files().isEmpty()) {
-        int number = chat.fileNumber(entry);
-        view.append(ContentText.labels(text.files(), number == 0 ? "" : "  /save " + number));
+        view.append(ContentText.labels(text.files(), InteractiveModel.saveCommand(chat, entry)));
       }
     } else {
       view.add(ContentText.of(entry.content(), ""), Markup.NONE);
     }
-    return view.note(entry.editedAt() == null ? "" : "(edited)")
-        .note(entry.disappearsAt() == null ? "" : "(disappears " + disappearance(entry) + ')')
-        .note(entry.remark().isEmpty() ? "" : '(' + entry.remark() + ')');
+    ContentText.notes(entry, time -> disappearance(entry, time.atZone(zone))).forEach(view::note);
+    return view;
   }
 
-  private String disappearance(Entry entry) {
-    ZonedDateTime time = entry.disappearsAt().atZone(zone);
+  private String disappearance(Entry entry, ZonedDateTime time) {
     if (time.getYear() != day(entry).getYear()) {
       return DATE_WITH_YEAR.format(time);
     }
@@ -321,7 +311,7 @@ final class HistoryView {
     return model
         .core
         .receipt(chat, entry)
-        .map(read -> read.time() == null ? "Read" : "Read " + TIME.format(read.time().atZone(zone)))
+        .map(read -> ContentText.of(read, time -> TIME.format(time.atZone(zone))))
         .orElse(copies == 1 ? "Sent" : "On " + copies + " nodes");
   }
 

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.interactive.MessageCommands;
 import dev.parley.cli.chat.screen.Key.Press;
 import dev.parley.cli.chat.text.EmojiNames;
 import dev.parley.client.Content;
@@ -98,15 +99,15 @@ final class MessageChooser {
     Entry entry = chat.entry(pane.chosen).orElseThrow(() -> new Malformed("this message is gone"));
     int number = key.charAt(0) - '1';
     if (number >= 0 && number < EmojiNames.QUICK.size()) {
-      commands.react(chat, EmojiNames.QUICK.get(number));
+      commands.react(EmojiNames.QUICK.get(number));
       pane.release();
       return;
     }
     switch (key) {
       case "+" -> pane.prepare(entry, "/react ");
       case "r" -> pane.prepare(entry, "/reply " + pane.input.take());
-      case "e" -> commands.edit(chat, "");
-      case "d" -> commands.askToDelete(chat);
+      case "e" -> commands.edit("");
+      case "d" -> commands.delete();
       case "f" -> pane.prepare(entry, "/forward ");
       case "g" -> goToQuote(chat, entry);
       case "w" -> showReactors(entry);

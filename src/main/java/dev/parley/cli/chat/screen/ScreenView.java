@@ -212,14 +212,7 @@ final class ScreenView {
 
   private AttributedString status() {
     int unread = model.chats.sorted().stream().mapToInt(chat -> chat.unread()).sum();
-    int nodes = model.core.nodes();
-    String text =
-        switch (model.core.connection()) {
-          case CONNECTING -> "Connecting…";
-          case LIVE -> nodes == 1 ? "Connected." : "Connected, " + nodes + " nodes.";
-          case OFFLINE -> "Offline. You can read and write; it is sent later.";
-          case NOT_INVITED -> Notices.NOT_INVITED;
-        };
+    String text = model.describeConnection();
     if (unread > 0) {
       text += " " + unread + " unread.";
     }

@@ -1,7 +1,6 @@
 package dev.parley.cli.chat.text;
 
 import dev.parley.base.Durations;
-import dev.parley.base.Malformed;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
@@ -10,7 +9,6 @@ import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.SharedSettings;
 import io.vertx.core.Future;
 import java.time.Instant;
-import java.util.Locale;
 
 /** What the user can choose for a chat on all devices, by a command of the same name. */
 public enum ChatSetting {
@@ -29,11 +27,6 @@ public enum ChatSetting {
     this.done = done;
   }
 
-  /** The setting of a command such as {@code /mute}. */
-  public static ChatSetting of(String command) {
-    return valueOf(command.substring(1).toUpperCase(Locale.ROOT));
-  }
-
   public String help() {
     return help;
   }
@@ -44,9 +37,6 @@ public enum ChatSetting {
    * @param time for how long to mute, such as 8h; empty for always
    */
   public Future<String> apply(ChatClient client, Recipient chat, String time) {
-    if (this != MUTE && !time.isEmpty()) {
-      throw new Malformed("write nothing after it: it changes the open conversation");
-    }
     DevicesClient devices = client.devices();
     Instant now = Instant.ofEpochMilli(client.encrypted().plain().nowMs());
     Future<Void> changed =

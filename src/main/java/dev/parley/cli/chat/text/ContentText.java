@@ -5,15 +5,19 @@ import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Quote;
+import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.protocol.Address;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The words with which all forms of the terminal show what a message says. */
 public final class ContentText {
@@ -76,6 +80,44 @@ public final class ContentText {
   /** Stands for the text of a deleted message. */
   public static String deleted(Address author, Address by, Function<Address, String> name) {
     return by.equals(author) ? "[deleted]" : "[deleted by an admin: " + name.apply(by) + ']';
+  }
+
+  /** The remarks after a message, each in parentheses. */
+  public static List<String> notes(Entry entry, Function<Instant, String> time) {
+    return Stream.of(
+            entry.editedAt() == null ? "" : "edited",
+            entry.disappearsAt() == null ? "" : "disappears " + time.apply(entry.disappearsAt()),
+            entry.remark())
+        .filter(note -> !note.isEmpty())
+        .map(note -> '(' + note + ')')
+        .toList();
+  }
+
+  public static String of(ReadReceipt read, Function<Instant, String> time) {
+    return read.time() == null ? "Read" : "Read " + time.apply(read.time());
+  }
+
+  /** Describes a reaction, an edit, a delete or a new timer. The result is not escaped. */
+  public static String change(ChatMessage change, Function<Address, String> name) {
+    // A delete that nodes carry out is never encrypted.
+    boolean erases = !change.read().record().directive().erases().isEmpty();
+    String remark = erases ? "" : Entry.of(change).remark();
+    return name.apply(change.author())
+        + ' '
+        + action(change.content(), name)
+        + (remark.isEmpty() ? "" : " (" + remark + ')');
+  }
+
+  private static String action(Content change, Function<Address, String> name) {
+    if (change instanceof Content.Timer timer) {
+      return ChatTimer.describeChange(timer.duration());
+    } else if (change instanceof Content.Edit) {
+      return "edited a message: " + ContentText.withNames(change, name);
+    } else if (change instanceof Content.Reaction) {
+      return change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
+    }
+    int count = change.targets().size();
+    return "deleted " + (count == 1 ? "a message" : count + " messages");
   }
 
   private static String after(Content content, String label) {

@@ -26,13 +26,12 @@ public final class DeviceLines {
   }
 
   public static String of(OwnDevice device) {
-    String seen =
-        device.isThis() ? "this device" : "seen " + TimeText.date(device.seen().toEpochMilli());
+    String seen = device.isThis() ? "this device" : "seen " + TimeText.date(device.seen());
     return "%s  %s  added %s, %s%s"
         .formatted(
             device.id().toHex().substring(0, 8),
             Printable.quoted(device.name()),
-            TimeText.date(device.added().toEpochMilli()),
+            TimeText.date(device.added()),
             seen,
             device.isNew() ? " (new)" : "");
   }

@@ -21,12 +21,12 @@ public final class FetchText {
         + " of "
         + now.chats()
         + " chats"
-        + (now.reached() == null ? "." : ", back to " + date(now.reached()) + ".");
+        + (now.reached() == null ? "." : ", back to " + TimeText.date(now.reached()) + ".");
   }
 
   public static String missing(FetchProgress.Period period) {
     return "Messages from %s to %s may be missing: they expired while this device was off."
-        .formatted(date(period.from()), date(period.to()));
+        .formatted(TimeText.date(period.from()), TimeText.date(period.to()));
   }
 
   /** What a search can't find, although events bring the new messages. */
@@ -35,7 +35,7 @@ public final class FetchText {
     if (now.reached() != null) {
       lines.add(
           "Not searched yet: messages before %s in %s of %s chats."
-              .formatted(date(now.reached()), now.chats() - now.done(), now.chats()));
+              .formatted(TimeText.date(now.reached()), now.chats() - now.done(), now.chats()));
     }
     if (!now.missing().isEmpty()) {
       lines.add(missing(now.missing().get(now.missing().size() - 1)));
@@ -54,14 +54,10 @@ public final class FetchText {
     } else if (now.listed().plus(RECENT).isBefore(time)) {
       lines.add(
           "After "
-              + date(now.listed())
+              + TimeText.date(now.listed())
               + ", only what this device has read was searched. "
               + advice);
     }
     return lines;
-  }
-
-  private static String date(Instant time) {
-    return TimeText.date(time.toEpochMilli());
   }
 }

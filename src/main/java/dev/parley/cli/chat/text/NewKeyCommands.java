@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Tells of other people's new keys, and does what /newkey does in both interactive chats. */
+/** Tells of other people's new keys, and accepts them. */
 public final class NewKeyCommands {
   private NewKeyCommands() {}
 
@@ -57,14 +57,9 @@ public final class NewKeyCommands {
                         one ->
                             one.getKey()
                                 + " has replaced their keys for encrypted messages, "
-                                + TimeText.of(TimeText.DATE, one.getValue())
+                                + TimeText.date(one.getValue())
                                 + ". If you doubt that it was them, ask them in another way.")
                     .toList());
-  }
-
-  /** The same for an interactive chat. */
-  public static Future<List<String>> notices(ChatClient client, Recipient open) {
-    return notices(client, open, one -> "/newkey " + one.old());
   }
 
   /**

@@ -1,23 +1,26 @@
 package dev.parley.cli.chat.text;
 
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.ApiException;
+import dev.parley.client.Recipient;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
-import dev.parley.protocol.Address;
 
-/** The texts with which the interactive chats report what has happened. */
+/** The texts with which the terminal reports what has happened. */
 public final class Notices {
-
-  public static final String NOBODY_BLOCKED = "You have blocked nobody.";
 
   public static final String NOT_INVITED =
       "You are not in this private network. Ask one of its admins.";
 
   private Notices() {}
 
-  public static String blocked(Address user) {
-    return "Blocked. They don't learn of it. To undo it: /unblock " + user;
+  /** Explains why a dialog with a blocked user is empty, and names the command that undoes it. */
+  public static String hidden(Recipient dialog, String unblock) {
+    return "You have blocked this person, so their answers are hidden. To see the conversation: "
+        + unblock
+        + ' '
+        + dialog;
   }
 
   /** A one-line description of a failure. */
@@ -31,18 +34,26 @@ public final class Notices {
     return failure instanceof ApiException refusal ? of(refusal) : message(failure);
   }
 
-  /** Advice for when this device lacks the user's keys; empty if it has them. */
+  /** Says whether this device has the user's keys, and what to do if not. */
   public static String of(KeyStatus status) {
-    if (status instanceof KeyStatus.Elsewhere) {
-      return "Your keys for encrypted messages are on another device. Give your newest twelve"
-          + " words to `parley chat keys enter`.";
-    } else if (status instanceof KeyStatus.Unpublished) {
-      return "You have no keys for encrypted messages. If no other device of yours has any, type"
-          + " `parley chat keys publish`.";
+    if (status instanceof KeyStatus.Ready ready) {
+      return "Messages to you are encrypted. Your key was published "
+          + TimeText.date(ready.since())
+          + '.';
+    } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
+      return "Your keys for encrypted messages were made or replaced on another device, "
+          + TimeText.date(elsewhere.since())
+          + ". Use a new copy of its key file, or give your newest twelve words to"
+          + " `parley chat keys enter`. If both are lost: `parley chat keys reset`.";
+    } else if (status instanceof KeyStatus.Unpublished unpublished) {
+      return unpublished.seenBefore()
+          ? "The node shows no key of yours for encrypted messages, although you have published one."
+              + " It may be hiding it. `parley chat keys publish` publishes it again."
+          : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
+              + " them with `parley chat keys publish`. If you have just imported recovery words, check"
+              + " them first: no account here has them.";
     }
-    return status instanceof KeyStatus.Ready
-        ? ""
-        : "The node is still fetching messages. Some may be missing.";
+    return "The node is still fetching records, so it doesn't know your key. Ask again later.";
   }
 
   private static String of(ApiException refusal) {

@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.VisibleCharacters;
+import dev.parley.cli.chat.interactive.MessageCommands;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
@@ -59,7 +60,7 @@ class MessageDrawingTest {
     Markup markup = new Markup(false, List.of(new Mention(0, 6, ada)));
     stage.add(chat, drawn.model.self, null, Content.Text.of("@fraud hi").withMarkup(markup));
 
-    new MessageCommands(drawn.model).edit(chat, "");
+    new MessageCommands(drawn.model).edit("");
 
     assertThat(drawn.model.pane(chat).input.text()).isEqualTo("/edit @Ada hi");
   }

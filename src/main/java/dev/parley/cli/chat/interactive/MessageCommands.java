@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.interactive;
 
 import dev.parley.base.Emoji;
 import dev.parley.base.Malformed;
@@ -12,43 +12,45 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes and changes messages. A command acts on the message that the user has chosen, or else on
- * the latest one that fits. The methods throw {@link Malformed} with a reason for the user.
+ * Writes and changes messages in the open conversation. A command acts on the message that the user
+ * has chosen, or else on the latest one that fits. The methods throw {@link Malformed} with a
+ * reason for the user.
  */
-final class MessageCommands {
+public final class MessageCommands {
 
-  private final ScreenModel model;
+  private final InteractiveModel model;
 
-  MessageCommands(ScreenModel model) {
+  public MessageCommands(InteractiveModel model) {
     this.model = model;
   }
 
   /** Sends a text with its formatting and mentions. */
-  void send(Chat chat, Outgoing message) {
-    sendLiteral(chat, message.withMarkup(model.markup(chat, message.text())));
+  void send(Outgoing message) {
+    Chat chat = model.requireOpen();
+    sendLiteral(message.withMarkup(model.markup(chat, message.text())));
   }
 
-  void sendLiteral(Chat chat, Outgoing message) {
-    if (message.text().isBlank()) {
-      throw new Malformed("write a text after the command");
-    }
-    queued(model.send(chat, message));
+  void sendLiteral(Outgoing message) {
+    queued(model.send(model.requireOpen(), message));
   }
 
-  void reply(Chat chat, String text) {
+  void reply(String text) {
+    Chat chat = model.requireOpen();
     Entry original = target(chat, chat.lastReceived(model.self), "reply to");
     require(original.deletedBy() == null, "this message was deleted");
-    send(chat, Outgoing.of(text).withReplyTo(original.id()));
+    send(Outgoing.of(text).withReplyTo(original.id()));
   }
 
   /** Reacts. The same emoji again, or none, takes the reaction back. */
-  void react(Chat chat, String typed) {
+  public void react(String typed) {
+    Chat chat = model.requireOpen();
     Entry entry = target(chat, chat.lastReceived(model.self), "react to");
     require(entry.actions().react(), "you can't react to this message");
     String own =
@@ -61,12 +63,13 @@ final class MessageCommands {
     queued(model.core.react(chat, entry, Emoji.withoutSelectors(emoji).equals(own) ? "" : emoji));
   }
 
-  /** Edits a message. Without a text, it puts the old one into the input line. */
-  void edit(Chat chat, String text) {
+  /** Edits a message. Without a text, it offers the old one. */
+  public void edit(String text) {
+    Chat chat = model.requireOpen();
     Entry entry = target(chat, lastOwn(chat), "edit");
     require(entry.actions().edit(), "you can't edit this message");
     if (text.isEmpty()) {
-      model.pane(chat).prepare(entry, "/edit " + asTyped(entry));
+      model.offer(chat, entry, "/edit " + asTyped(entry));
       return;
     }
     Markup markup = model.markup(chat, text);
@@ -83,39 +86,28 @@ final class MessageCommands {
                 : TypedText.label(user, model.names.withoutNickname(user)));
   }
 
-  /** Deletes the chosen message. If there is none, it asks about the user's last one. */
-  void delete(Chat chat, String rest) {
-    require(rest.isEmpty(), "/delete takes no text; choose the message with Ctrl+P");
-    if (model.pane(chat).chosen == null) {
-      askToDelete(chat);
-    } else {
-      queued(model.core.delete(chat, List.of(deletable(chat))));
+  public void delete() {
+    Chat chat = model.requireOpen();
+    Entry entry = target(chat, lastOwn(chat), "delete");
+    require(entry.actions().delete(), "you can't delete this message");
+    if (model.confirmDelete(chat, entry)) {
+      queued(model.core.delete(chat, List.of(entry)));
     }
   }
 
-  void askToDelete(Chat chat) {
-    model.pane(chat).prepare(deletable(chat), "/delete");
-    model.notice = "Delete this message for everybody? Enter deletes it, Esc keeps it.";
-  }
-
-  private Entry deletable(Chat chat) {
-    Entry entry = target(chat, lastOwn(chat), "delete");
-    require(entry.actions().delete(), "you can't delete this message");
-    return entry;
-  }
-
-  void forward(Chat from, Chat to) {
-    require(model.pane(from).chosen != null, "choose a message first, with Ctrl+P");
-    Entry entry = target(from, Optional.empty(), "forward");
+  void forward(Chat to) {
+    Chat from = model.requireOpen();
+    Entry entry = target(from, from.lastReceived(model.self), "forward");
     require(entry.actions().forward(), "you can't forward this message");
     queued(model.core.forward(from, entry, to));
-    model.notice = "Forwarding to " + model.names.of(to) + '.';
+    model.tell("Forwarding to " + model.names.of(to) + '.');
   }
 
   /** Sets the timer, or shows it if no time is given. */
-  void timer(Chat chat, String time) {
+  void timer(String time) {
+    Chat chat = model.requireOpen();
     if (time.isEmpty()) {
-      model.notice = TimerText.state(chat.timer()) + " To change it: /timer 1d, or /timer off";
+      model.tell(TimerText.state(chat.timer()) + " To change it: /timer 1d, or /timer off");
       return;
     }
     Duration timer = TimerText.parse(time);
@@ -136,11 +128,11 @@ final class MessageCommands {
 
   /** If the chosen message has disappeared, no other one takes its place. */
   private Entry target(Chat chat, Optional<Entry> latest, String verb) {
-    Pane pane = model.pane(chat);
+    Optional<Hash> chosen = model.chosen(chat);
     Entry entry =
-        pane.chosen == null
+        chosen.isEmpty()
             ? latest.orElseThrow(() -> new Malformed("there is no message to " + verb))
-            : chat.entry(pane.chosen).orElseThrow(() -> new Malformed("this message is gone"));
+            : chat.entry(chosen.get()).orElseThrow(() -> new Malformed("this message is gone"));
     require(!entry.isPending(), "wait until your last message is sent");
     return entry;
   }

@@ -1,10 +1,9 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.interactive;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileException;
 import java.nio.file.Path;
@@ -15,8 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Sends files, and saves those that others have sent. */
 final class FileCommands {
 
-  private final EncryptedClient client;
-  private final ScreenModel model;
+  private final InteractiveModel model;
   private final Path downloads;
 
   /** The files that are being saved, or wait for it. */
@@ -25,19 +23,20 @@ final class FileCommands {
   /**
    * @param downloads where files are saved
    */
-  FileCommands(EncryptedClient client, ScreenModel model, Path downloads) {
-    this.client = client;
+  FileCommands(InteractiveModel model, Path downloads) {
     this.model = model;
     this.downloads = downloads;
   }
 
-  void send(Chat chat, LocalFile file) {
+  void send(String typed) {
+    Chat chat = model.requireOpen();
+    LocalFile file = LocalFile.parse(typed);
     Outgoing message = Outgoing.of(file.text()).withMarkup(model.markup(chat, file.text()));
     model.core.use(
-        client.plain().compute(file::read),
+        model.core.client().encrypted().plain().compute(file::read),
         upload -> {
           if (!model.send(chat, message.withFile(upload))) {
-            model.notice = "Too many files are waiting for a connection.";
+            model.warn("Too many files are waiting for a connection.");
           }
         });
   }
@@ -47,7 +46,8 @@ final class FileCommands {
    *
    * @param number the number that is shown after the message; empty for the latest one
    */
-  void save(Chat chat, String number) {
+  void save(String number) {
+    Chat chat = model.requireOpen();
     int wanted = number.isEmpty() ? chat.newestFile() : parse(number);
     Entry entry = chat.file(wanted).orElseThrow(() -> new Malformed("there is no such file"));
     List<FileDownload> files =
@@ -64,12 +64,12 @@ final class FileCommands {
   private void save(List<FileDownload> files, int index, FileException lost) {
     FileDownload file = files.get(index);
     String notice = "Fetching " + file.file().label() + " …";
-    model.notice = notice;
+    model.tell(notice);
     AtomicInteger shown = new AtomicInteger();
     file.onProgress(
         progress -> {
           if (shown.getAndSet(progress.percent()) != progress.percent()) {
-            model.core.execute(() -> model.notice = notice + " " + progress.percent() + " %");
+            model.core.execute(() -> model.progress(notice + " " + progress.percent() + " %"));
           }
         });
     model.core.use(
@@ -81,13 +81,13 @@ final class FileCommands {
           }
           fetching.removeAll(files);
           if (lost != null) {
-            model.notice = "Saved the other files, but " + lost.getMessage();
+            model.tell("Saved the other files, but " + lost.getMessage());
             return;
           }
-          model.notice =
+          model.tell(
               index == 0
                   ? "Saved as " + saved.toAbsolutePath()
-                  : "Saved " + files.size() + " files in " + downloads.toAbsolutePath();
+                  : "Saved " + files.size() + " files in " + downloads.toAbsolutePath());
         },
         failure -> {
           if (index + 1 < files.size() && failure instanceof FileException it && it.isLost()) {
@@ -100,13 +100,14 @@ final class FileCommands {
   }
 
   /**
-   * Cancels what waits for a key in a chat and the files that are being sent there, and all files
-   * that are being saved.
+   * Cancels what waits for a key in the open chat and the files that are being sent there, and all
+   * files that are being saved.
    */
-  void cancel(Chat chat) {
+  void cancel() {
+    Chat chat = model.requireOpen();
     fetching.forEach(FileDownload::cancel);
     boolean found = model.core.cancel(chat) || !fetching.isEmpty();
-    model.notice = found ? "Cancelled." : "No file is on its way.";
+    model.tell(found ? "Cancelled." : "No file is on its way.");
   }
 
   private static int parse(String number) {

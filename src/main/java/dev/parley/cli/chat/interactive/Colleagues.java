@@ -1,8 +1,6 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.interactive;
 
-import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.chat.Names;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NotPrivateException;
@@ -15,18 +13,18 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The people of a private network. There may be thousands, so they are loaded when needed. */
-final class Colleagues {
+public final class Colleagues {
 
   private static final long FRESH_MS = Duration.ofMinutes(1).toMillis();
 
-  private final ScreenModel model;
+  private final InteractiveModel model;
   private final ParleyClient client;
   private final List<Runnable> waiting = new ArrayList<>();
 
   private List<Colleague> people = List.of();
   private long loadedMs;
 
-  Colleagues(ScreenModel model, ParleyClient client) {
+  Colleagues(InteractiveModel model, ParleyClient client) {
     this.model = model;
     this.client = client;
   }
@@ -36,7 +34,7 @@ final class Colleagues {
   }
 
   /** Runs a task with a fresh list. If the node does not answer, the task gets the old one. */
-  void load(Runnable then) {
+  public void load(Runnable then) {
     if (isFresh()) {
       then.run();
       return;
@@ -50,7 +48,7 @@ final class Colleagues {
   private void failed(Throwable failure) {
     loaded(people);
     if (!(failure instanceof NotPrivateException)) {
-      model.notice = Notices.of(failure);
+      model.failed(failure);
       forget();
     }
   }
@@ -72,7 +70,7 @@ final class Colleagues {
   }
 
   /** Those whose name or address contains a text, without the user and those who are blocked. */
-  Stream<Colleague> containing(String text) {
+  public Stream<Colleague> containing(String text) {
     String wanted = text.toLowerCase(Locale.ROOT);
     return others()
         .filter(
@@ -90,10 +88,5 @@ final class Colleagues {
     return people.stream()
         .filter(one -> !one.address().equals(model.self))
         .filter(one -> !model.chats.blocked().contains(one.address()));
-  }
-
-  /** The address comes first, since anybody can take any name. */
-  static String label(Colleague person) {
-    return Names.shortened(person.address().toString()) + "  " + Cells.visible(person.name());
   }
 }

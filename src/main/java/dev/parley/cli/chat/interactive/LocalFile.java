@@ -1,4 +1,4 @@
-package dev.parley.cli.chat.screen;
+package dev.parley.cli.chat.interactive;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.files.FileUpload;
@@ -11,7 +11,7 @@ import java.nio.file.Path;
  *
  * @param text the text of the accompanying message; may be empty
  */
-public record LocalFile(Path path, String text) {
+record LocalFile(Path path, String text) {
 
   private static final String HOME = "~/";
 
@@ -19,7 +19,7 @@ public record LocalFile(Path path, String text) {
    * Parses a path followed by a text. The path may contain spaces, and the quotes or backslashes
    * that terminals insert when a file is dropped on them.
    */
-  public static LocalFile parse(String words) {
+  static LocalFile parse(String words) {
     String line = words.strip();
     int quote = line.isEmpty() || "'\"".indexOf(line.charAt(0)) < 0 ? -1 : line.charAt(0);
     int end = quote < 0 ? -1 : line.indexOf(quote, 1);
@@ -32,7 +32,7 @@ public record LocalFile(Path path, String text) {
         return new LocalFile(path, line.substring(end).strip());
       }
     }
-    throw new Malformed(line.isEmpty() ? "write a path after it" : "there is no file " + line);
+    throw new Malformed("there is no file " + line);
   }
 
   private static Path path(String text) {
@@ -42,7 +42,7 @@ public record LocalFile(Path path, String text) {
   }
 
   /** Prepares the file for sending. */
-  public FileUpload read() throws IOException {
+  FileUpload read() throws IOException {
     return FileUpload.of(path);
   }
 }

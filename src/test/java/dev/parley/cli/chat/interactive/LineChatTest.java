@@ -1,4 +1,4 @@
-package dev.parley.cli.chat;
+package dev.parley.cli.chat.interactive;
 
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,8 +28,10 @@ import java.io.PipedReader;
 import java.io.PipedWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class ChatSessionTest {
+class LineChatTest {
 
   @TempDir private Path data;
 
@@ -72,7 +74,7 @@ class ChatSessionTest {
     keyboard = new PrintWriter(typed, true);
     Terminal terminal = new Terminal(new BufferedReader(new PipedReader(typed)), null, Map.of());
     LineConsole plain = new LineConsole.Plain(terminal, new PrintWriter(screen));
-    ChatSession conversing = new ChatSession(aliceLink, plain, marksRead);
+    LineChat conversing = new LineChat(plain, aliceLink.chat(), data, marksRead);
     conversation = CompletableFuture.supplyAsync(() -> exitCode(conversing));
     sees("You are " + alice.address());
   }
@@ -83,9 +85,9 @@ class ChatSessionTest {
     return store;
   }
 
-  private static int exitCode(ChatSession conversing) {
+  private static int exitCode(LineChat conversing) {
     try {
-      return conversing.call();
+      return conversing.run();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -115,16 +117,16 @@ class ChatSessionTest {
     sees("> are you there?");
     keyboard.println("/to " + bob.address());
     keyboard.println("yes \u001b[1m");
-    keyboard.println("/inbox");
-    sees("you> yes \\u{1b}[1m");
+    keyboard.println("/to " + bob.address());
+    sees("You> yes \\u{1b}[1m");
   }
 
   @Test
   void messages_that_arrive_in_the_open_chat_are_marked_as_read() {
     keyboard.println("/to " + bob.address());
     keyboard.println("well?");
-    keyboard.println("/inbox");
-    sees("you> well?");
+    keyboard.println("/to " + bob.address());
+    sees("You> well?");
     bobSends("well!");
     sees("> well!");
     await()
@@ -148,6 +150,10 @@ class ChatSessionTest {
     keyboard.println("/to " + bob.address());
     bobSends("well?");
     sees("> well?");
+    keyboard.println("/quit");
+    assertThat(await(conversation)).isZero();
+    screen.getBuffer().setLength(0);
+    chat(false);
     keyboard.println("/inbox");
     sees("2 unread");
     Recipient to = new Recipient.Peer(alice.address());
@@ -159,8 +165,8 @@ class ChatSessionTest {
   void a_group_is_created_and_members_are_added() {
     keyboard.println("/group create Tea time");
     keyboard.println("/group add " + bob.address());
-    keyboard.println("/group members");
-    sees(bob.address() + "  member");
+    keyboard.println("/members");
+    sees("        " + bob.address());
     keyboard.println("/inbox");
     sees("\"Tea time\"");
   }
@@ -175,8 +181,8 @@ class ChatSessionTest {
     sees("> tea?");
 
     keyboard.println("/reply yes \u001b[2J");
-    keyboard.println("/inbox");
-    sees("you> yes");
+    keyboard.println("/to " + bob.address());
+    sees("You> yes");
     ChatMessage yes =
         bobLink
             .await(bobLink.chat().messages(to, MessageFilter.latest(2)))
@@ -186,14 +192,14 @@ class ChatSessionTest {
     assertThat(yes.quote().text()).isEqualTo("tea?");
     bobLink.await(bobLink.chat().reply(yes, "good"));
 
-    sees("In reply to you: yes \\u{1b}[2J\n");
+    sees("In reply to You: yes \\u{1b}[2J\n");
   }
 
   @Test
   void a_blocked_user_is_not_shown() {
     keyboard.println("/block " + bob.address());
     keyboard.println("/blocked");
-    sees("You have blocked:");
+    sees("\n" + bob.address() + "  ");
 
     bobSends("buy now");
     // Events keep their order, so this one comes after that of the message.
@@ -240,15 +246,21 @@ class ChatSessionTest {
             .groups()
             .create(ChatKind.GROUP, "Tea", Map.of(alice.address(), Role.MEMBER)));
 
-    sees("-- [Tea] " + Names.shortened(bob.address().toString()) + " added you.");
+    sees("-- Message request: [Tea] " + Names.shortened(bob.address().toString()) + " added you.");
   }
 
   @Test
   void mistakes_are_explained_and_the_conversation_continues() {
     keyboard.println("hello?");
-    sees("!! choose a recipient first");
+    sees("!! choose a conversation first");
     keyboard.println("/fly");
     sees("!! there is no /fly");
+    keyboard.println("/group fly");
+    sees("!! there is no /group fly");
+    keyboard.println("/to");
+    sees("!! write it like this: /to WHO");
+    keyboard.println("/delete this");
+    sees("!! write nothing after /delete");
     keyboard.println("/help");
     sees("/quit");
   }
@@ -257,10 +269,78 @@ class ChatSessionTest {
   void plain_text_needs_confirmation() {
     keyboard.println("/to " + SigningKey.random().address());
     keyboard.println("hello?");
-    sees("!! not sent: ");
+    sees("has no key, so your message waits");
+    keyboard.println("/cancel");
     keyboard.println("/unencrypted hello?");
-    sees("-- It is not encrypted");
-    keyboard.println("/inbox");
-    sees("you> hello?");
+    sees("You> hello? (not encrypted)");
+  }
+
+  private List<String> textsOfBob() {
+    Recipient with = new Recipient.Peer(alice.address());
+    return bobLink
+        .await(bobLink.chat().messages(with, MessageFilter.latest(9)))
+        .page()
+        .messages()
+        .stream()
+        .map(ChatMessage::text)
+        .toList();
+  }
+
+  @Test
+  void a_line_that_is_typed_without_a_connection_is_sent_when_it_is_back() {
+    keyboard.println("/to " + bob.address());
+    sees("Writing to");
+    node.close();
+    sees("Offline.");
+    keyboard.println("are you there?");
+    keyboard.println("/help");
+    sees("/quit");
+
+    node = node.startAgain();
+
+    await().untilAsserted(() -> assertThat(textsOfBob()).containsExactly("are you there?"));
+  }
+
+  @Test
+  void a_script_ends_after_its_last_line_is_sent() {
+    keyboard.println("/to " + bob.address() + "\none\n/edit two\nthree");
+    keyboard.close();
+
+    assertThat(await(conversation)).isZero();
+    await().untilAsserted(() -> assertThat(textsOfBob()).containsExactly("three", "two"));
+  }
+
+  @Test
+  void a_script_fails_if_a_message_is_still_waiting_at_its_end() throws IOException {
+    keyboard.println("/to " + SigningKey.random().address() + "\nhello?\n/quit");
+
+    assertThat(await(conversation)).isOne();
+    sees("!! 1 message was not sent.");
+    chat(true);
+  }
+
+  @Test
+  void people_are_named_and_their_messages_are_forwarded() {
+    bobLink.await(bobLink.encrypted().setName("Bob"));
+    bobSends("tea?");
+    sees(" Bob> tea?");
+
+    keyboard.println("/to bob\n/react :+1:\n/forward Note to self\n/to Note to self");
+
+    sees("-- You reacted with 👍");
+    sees("You> tea? (forwarded)");
+  }
+
+  @Test
+  void a_file_is_sent_and_saved() throws IOException {
+    Path tide =
+        Files.writeString(Files.createDirectory(data.resolve("own")).resolve("tide.txt"), "high");
+    keyboard.println("/to " + bob.address() + "\n/file " + tide);
+    sees("You> [tide.txt, 1 KB]  /save 1");
+
+    keyboard.println("/save 1");
+
+    sees("Saved as");
+    assertThat(data.resolve("tide.txt")).hasContent("high");
   }
 }
