@@ -30,9 +30,8 @@ final class BlockCommand extends Command implements Runnable {
     try (BlockingClient link = chat.open()) {
       link.sync();
       for (Address one : link.settings().blocked()) {
-        out().println(chat.json() ? new JsonObject().put("address", one.toString()).encode() : one);
+        chat.print(new JsonObject().put("address", one.toString()), one);
       }
     }
-    out().flush();
   }
 }

@@ -6,6 +6,7 @@ import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -161,7 +162,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
       err()
           .println(
               "It holds here, but your other devices could not be told yet. `parley chat devices` tries again.");
-      err().flush();
     }
   }
 
@@ -199,7 +199,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     if (json.get()) {
       JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
       out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
-      out().flush();
       return;
     }
     print(sent.receipt());
@@ -208,6 +207,10 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   void print(Receipt receipt) {
     out().println(json.get() ? ChatJson.receipt(receipt).encode() : ChatFormat.receipt(receipt));
-    out().flush();
+  }
+
+  /** Prints a result for scripts if {@code --json} is given, and otherwise for people. */
+  void print(JsonObject forScripts, Object forPeople) {
+    out().println(json.get() ? Printable.json(forScripts) : forPeople);
   }
 }

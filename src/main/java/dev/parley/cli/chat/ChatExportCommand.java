@@ -5,7 +5,6 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatExport;
 import dev.parley.client.chat.ChatStorage;
@@ -59,12 +58,7 @@ final class ChatExportCommand extends Command implements Callable<Void> {
         });
     JsonObject json =
         JsonObject.of("file", file.toString(), "messages", messages, "complete", isComplete);
-    out()
-        .println(
-            chat.json()
-                ? Printable.json(json)
-                : "Exported " + ChatBackupCommand.count(messages, "message") + " to " + file);
-    out().flush();
+    chat.print(json, "Exported " + ChatBackupCommand.count(messages, "message") + " to " + file);
     return null;
   }
 

@@ -93,17 +93,14 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
 
   private void show(Mnemonic second) {
     String words = second.words();
-    out().println(chat.json() ? new JsonObject().put("words", words).encode() : words);
-    out().flush();
+    chat.print(new JsonObject().put("words", words), words);
     err()
         .println(
             "Write down this second set of words: it opens your new messages, and is never shown again."
                 + " Keep your first words or your key file too.");
-    err().flush();
   }
 
   private void print(KeyStatus status) {
-    out().println(chat.json() ? EncryptionFormat.json(status).encode() : Notices.of(status));
-    out().flush();
+    chat.print(EncryptionFormat.json(status), Notices.of(status));
   }
 }

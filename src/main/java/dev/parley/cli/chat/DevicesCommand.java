@@ -5,7 +5,6 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.e2ee.MissingKeysException;
@@ -45,9 +44,8 @@ final class DevicesCommand extends Command implements Runnable {
       }
       chat.warnIfUnsent(link);
       for (OwnDevice device : link.await(DeviceLines.read(devices))) {
-        out().println(chat.json() ? Printable.json(json(device)) : DeviceLines.of(device));
+        chat.print(json(device), DeviceLines.of(device));
       }
-      out().flush();
     } catch (MissingKeysException e) {
       throw EncryptionFormat.advise(e, null);
     }

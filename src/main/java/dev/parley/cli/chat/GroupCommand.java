@@ -182,10 +182,7 @@ final class GroupCommand extends Command {
         }
         for (Hash group : chosen) {
           link.await(changes.putInPlace(group, change));
-          out()
-              .println(
-                  chat.json() ? new JsonObject().put("chat_id", group.toHex()).encode() : group);
-          out().flush();
+          chat.print(new JsonObject().put("chat_id", group.toHex()), group);
         }
       }
     }
@@ -232,10 +229,7 @@ final class GroupCommand extends Command {
           return;
         }
         boolean isOn = link.await(link.chat().group(group.get())).hasHistory();
-        out()
-            .println(
-                chat.json() ? JsonObject.of("history", isOn).encode() : HistorySetting.state(isOn));
-        out().flush();
+        chat.print(JsonObject.of("history", isOn), HistorySetting.state(isOn));
       }
     }
   }
@@ -276,7 +270,6 @@ final class GroupCommand extends Command {
               .println(
                   HistorySetting.state(link.await(link.chat().group(group.get())).hasHistory()));
         }
-        out().flush();
       }
     }
   }
@@ -326,8 +319,7 @@ final class GroupCommand extends Command {
   }
 
   private void printChat(Receipt created) {
-    out().println(chat.json() ? ChatJson.receipt(created).encode() : created.chat());
-    out().flush();
+    chat.print(ChatJson.receipt(created), created.chat());
   }
 
   private static List<Member> members(BlockingClient link, Hash group) {

@@ -73,7 +73,6 @@ final class InboxCommand extends Command implements Runnable {
         // The list may have shown new contacts.
         link.syncIfDue();
       }
-      out().flush();
     }
   }
 

@@ -120,7 +120,6 @@ final class JoinCommand extends Command implements Runnable {
         out().println("The link is from " + Printable.of(preview.inviter().toString()) + '.');
       }
     }
-    out().flush();
   }
 
   /** Until then nobody can encrypt for the user. A network may have purged the old identity. */

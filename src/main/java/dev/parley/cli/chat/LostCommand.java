@@ -67,7 +67,6 @@ final class LostCommand extends Command implements Callable<Void> {
 
   private UserKeyFile resume(NextKeyFile next) {
     err().println("Going on with the new key whose words you were shown.");
-    err().flush();
     return next.keyFile();
   }
 
@@ -87,11 +86,9 @@ final class LostCommand extends Command implements Callable<Void> {
         words -> {
           out().println(words.key(0).address());
           out().println(words.words());
-          out().flush();
           err()
               .println(
                   "Write these new words down and keep them secret: they are never shown again.");
-          err().flush();
         });
   }
 

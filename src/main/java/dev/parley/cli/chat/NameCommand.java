@@ -38,8 +38,7 @@ final class NameCommand extends Command implements Runnable {
         throw new Failure(user + " has no name");
       }
       String printable = Printable.of(found);
-      out().println(chat.json() ? Printable.json(new JsonObject().put("name", found)) : printable);
-      out().flush();
+      chat.print(new JsonObject().put("name", found), printable);
     }
   }
 }

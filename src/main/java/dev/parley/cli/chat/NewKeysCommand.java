@@ -55,7 +55,6 @@ final class NewKeysCommand extends Command implements Runnable {
                             : " You accepted it."))
             .forEach(out()::println);
       }
-      out().flush();
     }
   }
 

@@ -12,16 +12,8 @@ final class ProgressLines {
 
   private final Progress progress;
 
-  ProgressLines(Consumer<String> lines) {
-    this(new Progress(lines));
-  }
-
-  private ProgressLines(Progress progress) {
-    this.progress = progress;
-  }
-
-  static ProgressLines to(PrintWriter err) {
-    return new ProgressLines(new Progress(err));
+  ProgressLines(PrintWriter err) {
+    this.progress = new Progress(err);
   }
 
   Consumer<FileProgress> of(Attachment file) {

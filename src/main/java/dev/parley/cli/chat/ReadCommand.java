@@ -56,7 +56,6 @@ final class ReadCommand extends Command implements Runnable {
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
-      out().flush();
     }
   }
 

@@ -28,8 +28,7 @@ final class ReceiptsCommand extends Command implements Runnable {
       link.sync();
       boolean isOn = link.settings().readReceipts();
       String word = isOn ? "on" : "off";
-      out().println(chat.json() ? JsonObject.of("read_receipts", isOn).encode() : word);
-      out().flush();
+      chat.print(JsonObject.of("read_receipts", isOn), word);
     }
   }
 }

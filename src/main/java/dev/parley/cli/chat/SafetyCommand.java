@@ -47,7 +47,6 @@ final class SafetyCommand extends Command implements Runnable {
         out().println(number);
         since.ifPresent(time -> err().println("You verified it on " + TimeText.date(time) + '.'));
       }
-      out().flush();
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.parley.cli.chat;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Printable;
 import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
@@ -41,7 +40,7 @@ final class SaveCommand extends Command implements Runnable {
       lookup.save(
           found,
           directory.get(),
-          ProgressLines.to(err()),
+          new ProgressLines(err()),
           (file, path) -> print(found, file, path));
     }
   }
@@ -52,7 +51,6 @@ final class SaveCommand extends Command implements Runnable {
             .put("msg_id", message.id().toHex())
             .put("saved", saved.toString())
             .put("size", file.size());
-    out().println(chat.json() ? Printable.json(json) : saved.toString());
-    out().flush();
+    chat.print(json, saved.toString());
   }
 }

@@ -97,7 +97,7 @@ final class SendCommand extends Command implements Callable<Void> {
   }
 
   private List<FileUpload> uploads() {
-    ProgressLines progress = ProgressLines.to(err());
+    ProgressLines progress = new ProgressLines(err());
     List<FileUpload> uploads = new ArrayList<>();
     for (Path path : files.get()) {
       try {

@@ -37,8 +37,7 @@ final class TimerCommand extends Command implements Runnable {
       }
       Duration timer = link.await(link.chat().timer(with.get()));
       JsonObject json = JsonObject.of("seconds", timer.toSeconds());
-      out().println(chat.json() ? json.encode() : TimerText.state(timer));
-      out().flush();
+      chat.print(json, TimerText.state(timer));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);
     }

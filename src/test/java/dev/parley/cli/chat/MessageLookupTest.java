@@ -16,6 +16,8 @@ import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.files.FileUpload;
 import dev.parley.crypto.SigningKey;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -67,7 +69,12 @@ class MessageLookupTest {
       link.await(link.chat().files().withdraw(self, List.of(message.files().get(0))));
 
       assertThatThrownBy(
-              () -> lookup.save(message, home, new ProgressLines(line -> {}), (file, path) -> {}))
+              () ->
+                  lookup.save(
+                      message,
+                      home,
+                      new ProgressLines(new PrintWriter(new StringWriter())),
+                      (file, path) -> {}))
           .hasMessageContaining("does not have a.txt");
 
       assertThat(home.resolve("b.txt")).hasBinaryContent(new byte[] {2});

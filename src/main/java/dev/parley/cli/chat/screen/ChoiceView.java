@@ -1,11 +1,11 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Names;
 import dev.parley.client.network.Colleague;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.AttributedString;
@@ -13,8 +13,6 @@ import org.jline.utils.AttributedStyle;
 
 /** Draws the results of a search or jump. */
 final class ChoiceView {
-
-  private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
   private final ScreenModel model;
   private final int width;
@@ -56,7 +54,7 @@ final class ChoiceView {
       return chat;
     }
     Entry message = line.message();
-    return DATE.format(message.time().atZone(zone))
+    return TimeText.DATE.format(message.time().atZone(zone))
         + "  "
         + chat
         + "  "

@@ -273,7 +273,8 @@ final class HistoryView {
 
   private TextView text(Entry entry, TextView view) {
     if (entry.deletedBy() != null) {
-      return view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
+      view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
+      return view;
     }
     if (entry.content() instanceof Content.Text text) {
       view.add(text.text(), text.markup());

@@ -61,11 +61,8 @@ final class TextView {
   }
 
   /** Adds words that are not the author's, such as "(edited)". No text can have their style. */
-  TextView note(String words) {
-    if (!words.isEmpty()) {
-      addWords(words, QUIET);
-    }
-    return this;
+  void note(String words) {
+    addWords(words, QUIET);
   }
 
   private void addWords(String words, AttributedStyle style) {
