@@ -1,16 +1,16 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.UntrustedAnswerException;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Checks the groups in a list of conversations against their ops, and decrypts the previews. */
 final class Previews {
@@ -20,58 +20,41 @@ final class Previews {
 
   private final ParleyClient client;
   private final VerifiedGroups groups;
-
   private final MessageReader reader;
 
   Previews(ParleyClient client, VerifiedGroups groups, MessageReader reader) {
     this.client = client;
     this.groups = groups;
-
     this.reader = reader;
   }
 
-  Future<List<Conversation>> open(List<Conversation> listed) {
-    return replace(listed, line -> line.peer() == null, listed.size(), this::checkGroup)
-        .compose(checked -> client.compute(() -> checked.stream().map(this::open).toList()))
-        .compose(opened -> replace(opened, Previews::needsRequest, MAX_REQUESTS, this::read));
-  }
-
-  /** Replaces up to {@code limit} of the matching lines, one after the other. */
-  private static Future<List<Conversation>> replace(
-      List<Conversation> lines,
-      Predicate<Conversation> matches,
-      int limit,
-      Function<Conversation, Future<Conversation>> replacement) {
-    List<Conversation> all = new ArrayList<>(lines);
-    Future<?> done = Future.succeededFuture();
-    int count = 0;
-    for (int i = 0; i < lines.size() && count < limit; i++) {
-      if (matches.test(lines.get(i))) {
-        int index = i;
-        count++;
-        done =
-            done.compose(before -> replacement.apply(lines.get(index)))
-                .map(found -> all.set(index, found));
+  List<Conversation> open(List<Conversation> listed) {
+    List<Conversation> lines = new ArrayList<>(listed);
+    lines.replaceAll(line -> line.peer() == null ? checkGroup(line) : line);
+    lines.replaceAll(this::open);
+    for (int i = 0, requests = 0; i < lines.size() && requests < MAX_REQUESTS; i++) {
+      if (needsRequest(lines.get(i))) {
+        requests++;
+        lines.set(i, read(lines.get(i)));
       }
     }
-    return done.map(all);
+    return lines;
   }
 
   /** Keeps only what the group's ops confirm. A group without valid ops hides no other line. */
-  private Future<Conversation> checkGroup(Conversation line) {
-    return groups
-        .find(line.chat())
-        .compose(
-            known ->
-                known.title().equals(line.title()) && allowsLast(known, line)
-                    ? Future.succeededFuture(known)
-                    : groups.read(line.chat()))
-        .map(group -> line.with(group.title(), allowsLast(group, line) ? line.last() : null))
-        .recover(
-            failure ->
-                isFaultOfGroup(failure)
-                    ? Future.succeededFuture(line.with("", null))
-                    : Future.failedFuture(failure));
+  private Conversation checkGroup(Conversation line) {
+    try {
+      VerifiedGroup group = groups.find(line.chat());
+      if (!group.title().equals(line.title()) || !allowsLast(group, line)) {
+        group = groups.read(line.chat());
+      }
+      return line.with(group.title(), allowsLast(group, line) ? line.last() : null);
+    } catch (RuntimeException e) {
+      if (!isFaultOfGroup(e)) {
+        throw e;
+      }
+      return line.with("", null);
+    }
   }
 
   private static boolean allowsLast(VerifiedGroup group, Conversation line) {
@@ -105,19 +88,16 @@ final class Previews {
   }
 
   /** Fetches the newest message and, if necessary, the grant with its key. */
-  private Future<Conversation> read(Conversation line) {
-    return client
-        .messages(line.recipient(), MessageFilter.latest(1))
-        .compose(page -> reader.read(line.recipient(), page.messages()))
-        .map(
-            opened ->
-                opened.messages().isEmpty()
-                    ? line
-                    : line.withLast(Preview.of(opened.messages().get(0).message())))
-        .recover(
-            failure ->
-                isFaultOfGroup(failure)
-                    ? Future.succeededFuture(line)
-                    : Future.failedFuture(failure));
+  private Conversation read(Conversation line) {
+    try {
+      MessagePage page = await(client.messages(line.recipient(), MessageFilter.latest(1)));
+      List<ReadMessage> opened = reader.read(line.recipient(), page.messages()).messages();
+      return opened.isEmpty() ? line : line.withLast(Preview.of(opened.get(0).message()));
+    } catch (RuntimeException e) {
+      if (!isFaultOfGroup(e)) {
+        throw e;
+      }
+      return line;
+    }
   }
 }

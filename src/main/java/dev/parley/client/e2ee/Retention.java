@@ -1,8 +1,9 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.ParleyClient;
 import dev.parley.protocol.Hlc;
-import io.vertx.core.Future;
 import java.time.Duration;
 
 /** How long the node keeps messages, and so grants and key requests. Thread-safe. */
@@ -22,21 +23,16 @@ final class Retention {
   }
 
   /** In milliseconds. It asks the node a few times a day. */
-  Future<Long> find() {
+  long find() {
     if (Math.abs(client.nowMs() - askedMs) < FRESH_MS) {
-      return Future.succeededFuture(keptMs);
+      return keptMs;
     }
-    return client
-        .status()
-        .map(
-            node -> {
-              // A node leaves the days out while it does not know them, and 0 stands for no limit.
-              if (node.getValue("message_days") instanceof Number days) {
-                boolean isForEver = days.longValue() <= 0 || days.longValue() > Integer.MAX_VALUE;
-                keptMs = isForEver ? Long.MAX_VALUE : days.longValue() * Hlc.DAY_MS;
-              }
-              askedMs = client.nowMs();
-              return keptMs;
-            });
+    // A node leaves the days out while it does not know them, and 0 stands for no limit.
+    if (await(client.status()).getValue("message_days") instanceof Number days) {
+      boolean isForEver = days.longValue() <= 0 || days.longValue() > Integer.MAX_VALUE;
+      keptMs = isForEver ? Long.MAX_VALUE : days.longValue() * Hlc.DAY_MS;
+    }
+    askedMs = client.nowMs();
+    return keptMs;
   }
 }

@@ -23,12 +23,14 @@ import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -89,6 +91,40 @@ class MissingKeysTest {
 
     assertThat(anew(late).visits(group)).containsExactly("one", "two");
     assertThat(requests(ada, group)).extracting(KeyRequest::answers).containsExactly(0, 1);
+  }
+
+  @Test
+  void a_listener_is_told_once_when_a_missing_key_arrives() {
+    TestDevice late = TestDevice.create(node.url(), CLOCK);
+    List<Recipient> told = new ArrayList<>();
+    late.client().onKeys(told::add);
+    Hash group = ada.createsGroup(false, late);
+    ada.send(group, "one");
+    late.accepts(group).visits(group);
+    assertThat(told).isEmpty();
+
+    ada.visits(group);
+
+    assertThat(late.visits(group)).containsExactly("one");
+    assertThat(told).containsExactly(new Recipient.Group(group));
+  }
+
+  @Test
+  void opening_all_records_returns_those_from_before_a_join_and_asks_for_no_key() {
+    Hash group = ada.createsGroup(false, ben);
+    Recipient chat = new Recipient.Group(group);
+    ada.send(group, "before");
+    CLOCK.advance(Duration.ofSeconds(1));
+    await(ada.groups().add(group, cy.address(), Role.MEMBER));
+    ada.send(group, "after");
+    List<Message> records = cy.accepts(group).records(group, null);
+
+    assertThat(await(cy.client().openAll(chat, records)))
+        .extracting(ReadMessage::lacksKey)
+        .containsExactly(false, true);
+    assertThat(await(cy.client().open(chat, records))).hasSize(1);
+    assertThat(await(cy.client().settleKeys())).isEmpty();
+    assertThat(requests(ada, group)).isEmpty();
   }
 
   @Test
