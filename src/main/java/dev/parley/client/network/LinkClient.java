@@ -4,6 +4,7 @@ import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -25,12 +26,14 @@ import java.util.Map;
 public final class LinkClient {
 
   private final ParleyClient client;
+  private final Procedures procedures;
   private final Lists lists;
   private final LinkMaker maker;
   private final LinkRevoker revoker;
 
   private LinkClient(ParleyClient client) {
     this.client = client;
+    this.procedures = client.procedures();
     this.lists = new Lists(client);
     this.maker = new LinkMaker(client, lists);
     this.revoker = new LinkRevoker(client, lists);
@@ -46,7 +49,7 @@ public final class LinkClient {
    * LinkRefusedException} if the link is unknown or has ended.
    */
   public Future<LinkPreview> look(JoinLink link) {
-    return new Joining(client, link).look();
+    return procedures.call(() -> new Joining(client, link).look());
   }
 
   /**
@@ -54,13 +57,13 @@ public final class LinkClient {
    * LinkRefusedException} if the link does not let the user in.
    */
   public Future<LinkPreview> join(JoinLink link) {
-    return new Joining(client, link).join(Role.MEMBER);
+    return procedures.call(() -> new Joining(client, link).join(Role.MEMBER));
   }
 
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */
   @Internal
   public Future<LinkPreview> joinAsNode(JoinLink link) {
-    return new Joining(client, link).join(Role.NODE);
+    return procedures.call(() -> new Joining(client, link).join(Role.NODE));
   }
 
   /**
@@ -69,7 +72,7 @@ public final class LinkClient {
    * other nodes.
    */
   public Future<NewLink> forPerson(LinkOptions options) {
-    return maker.forPerson(options, Terms.NONE);
+    return procedures.call(() -> maker.forPerson(options, Terms.NONE));
   }
 
   /**
@@ -78,7 +81,8 @@ public final class LinkClient {
    * {@link NetworkClient#add} after the join.
    */
   public Future<NewLink> forAdmin(Duration lifetime) {
-    return maker.forPerson(new LinkOptions(1, lifetime), Terms.NONE.with(Term.ADMIN));
+    LinkOptions options = new LinkOptions(1, lifetime);
+    return procedures.call(() -> maker.forPerson(options, Terms.NONE.with(Term.ADMIN)));
   }
 
   /**
@@ -86,17 +90,17 @@ public final class LinkClient {
    * the private network, it leads into that too.
    */
   public Future<NewLink> forGroup(Hash group, LinkOptions options) {
-    return maker.forGroup(group, options);
+    return procedures.call(() -> maker.forGroup(group, options));
   }
 
   /** Makes a link into the private network alone. It is for admins. */
   public Future<NewLink> forNetwork(LinkOptions options) {
-    return maker.forNetwork(options, Terms.NONE);
+    return procedures.call(() -> maker.forNetwork(options, Terms.NONE));
   }
 
   /** Makes a link by which another node joins the private network. It is for admins. */
   public Future<NewLink> forNode(LinkOptions options) {
-    return maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES));
+    return procedures.call(() -> maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES)));
   }
 
   /**
@@ -106,18 +110,14 @@ public final class LinkClient {
    * @param chat a group, or {@link Network#id}
    */
   public Future<List<Link>> list(Hash chat) {
-    return lists
-        .links(chat, link -> true)
-        .map(
-            all ->
-                all.stream().sorted(Comparator.comparingLong(Link::created).reversed()).toList());
+    Comparator<Link> newestFirst = Comparator.comparingLong(Link::created).reversed();
+    return procedures.call(
+        () -> lists.links(chat, link -> true).stream().sorted(newestFirst).toList());
   }
 
   /** The secrets of those links that the user has made, on any device, by {@link Link#address}. */
   public Future<Map<Address, JoinLink>> recover(List<Link> links) {
-    return lists
-        .network()
-        .compose(network -> client.compute(() -> recover(network.orElse(null), links)));
+    return procedures.call(() -> recover(lists.network().orElse(null), links));
   }
 
   private Map<Address, JoinLink> recover(Network network, List<Link> links) {
@@ -133,7 +133,7 @@ public final class LinkClient {
    * stay. It may fail with {@link ManyJoinsException}.
    */
   public Future<Void> revoke(Link link) {
-    return revoker.revoke(link, false);
+    return procedures.run(() -> revoker.revoke(link, false));
   }
 
   /**
@@ -141,14 +141,15 @@ public final class LinkClient {
    * the network it reads the roster, and may fail with {@link ManyJoinsException}.
    */
   public Future<Void> throwOut(Link link) {
-    return lists
-        .network()
-        .map(network -> network.filter(Network::isAdmin).orElse(null))
-        .compose(
-            network ->
-                network == null
-                    ? revoker.revoke(link, true)
-                    : new Removal(client, network, link.address()).throwOut(link));
+    return procedures.run(
+        () -> {
+          Network network = lists.network().orElse(null);
+          if (network != null && network.isAdmin()) {
+            new Removal(client, network, link.address()).throwOut(link);
+          } else {
+            revoker.revoke(link, true);
+          }
+        });
   }
 
   /**
@@ -159,6 +160,6 @@ public final class LinkClient {
    * @param chat a group, or {@link Network#id}, of which the user is an admin
    */
   public Future<Void> revokeEnded(Hash chat) {
-    return revoker.revokeEnded(chat);
+    return procedures.run(() -> revoker.revokeEnded(chat));
   }
 }
