@@ -16,7 +16,7 @@ final class EventSource {
   private final StreamCursors progress;
   private final EventFilter filter;
   private final StandbyCursorRefresher others;
-  private final Backoff backoff = new Backoff();
+  private final RetryDelay backoff = new RetryDelay();
 
   /** The cursor that the program passed in, until a node accepts it; then null. */
   private String given;

@@ -49,7 +49,7 @@ final class EventStream<T> implements ReadStream<T> {
   /** The last event whose mapping has failed temporarily, or null. */
   private LiveEvent retried;
 
-  private Backoff backoff;
+  private RetryDelay backoff;
 
   /** Completes when the stream loses its handler or ends; null while it has no handler. */
   private Promise<Void> released;
@@ -204,7 +204,7 @@ final class EventStream<T> implements ReadStream<T> {
     waiting.addFirst(event);
     if (event != retried) {
       retried = event;
-      backoff = new Backoff();
+      backoff = new RetryDelay();
       source.interrupt(failure);
       waiting.addFirst(new Interrupted(cursor, failure.getMessage()));
     }

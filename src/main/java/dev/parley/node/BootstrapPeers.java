@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import dev.parley.base.Backoff;
 import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
@@ -11,14 +12,13 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.Redialer;
 import dev.parley.libp2p.WebSocketAddress;
 import dev.parley.node.bus.NetworkState;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,6 @@ final class BootstrapPeers implements PeerListener {
 
   private static final String TAG = "bootstrap";
   private static final long CHECK_MILLIS = 1_000;
-  private static final int MAX_DOUBLINGS = 20;
 
   /** The backoff while this node has too few peers. */
   private static final Backoff NEEDED = new Backoff(1_000, 15_000);
@@ -60,16 +59,10 @@ final class BootstrapPeers implements PeerListener {
   private Loop.Timer timer;
   private boolean closed;
 
-  private record Backoff(long firstMillis, long maxMillis) {
-
-    private long after(int failures) {
-      return Math.min(maxMillis, firstMillis << failures);
-    }
-  }
-
   /** A bootstrap peer and its last dials. */
   private static final class Target {
 
+    private final Redialer dialer;
     private final List<Multiaddr> addresses = new ArrayList<>(1);
 
     /** Whether the settings name it. */
@@ -78,17 +71,10 @@ final class BootstrapPeers implements PeerListener {
     /** Those of its addresses that were named without a peer id. */
     private final List<Multiaddr> learnedAt = new ArrayList<>(0);
 
-    private long waitingSince = Long.MIN_VALUE;
     private long connectedAt;
-    private double jitter;
-
-    /** Failed dials in a row. */
-    private int failures;
 
     /** Connections in a row that were closed early. */
     private int closings;
-
-    private boolean dialling;
 
     /** Whether it has answered identify on the last connection. */
     private boolean identified;
@@ -102,21 +88,14 @@ final class BootstrapPeers implements PeerListener {
     /** The peer id that answered the last dial instead of this one; null if none did. */
     private PeerId otherPeer;
 
+    private Target(Host host) {
+      dialer = new Redialer(host);
+    }
+
     private boolean isDue(long now, boolean hasOthers) {
-      return !dialling
-          && (waitingSince == Long.MIN_VALUE || now - waitingSince >= delay(hasOthers));
-    }
-
-    /** The delay has jitter, so that nodes that lost a peer together do not all redial at once. */
-    private long delay(boolean hasOthers) {
-      boolean overloaded = hasOthers && failures == 0 && closings > 0;
+      boolean overloaded = hasOthers && dialer.failures() == 0 && closings > 0;
       Backoff backoff = overloaded ? OVERLOADED : hasOthers ? OPTIONAL : NEEDED;
-      return (long) (backoff.after(Math.max(failures, closings)) * (1 + jitter) / 2);
-    }
-
-    private void waitFromNow(Loop loop) {
-      waitingSince = loop.now();
-      jitter = loop.random().nextDouble();
+      return dialer.dueAt(backoff, Math.max(dialer.failures(), closings)) <= now;
     }
   }
 
@@ -142,7 +121,7 @@ final class BootstrapPeers implements PeerListener {
   void add(Multiaddr address, boolean fixed) {
     PeerId peer = address.peer();
     Target target = targets.get(peer);
-    target = target == null ? new Target() : target;
+    target = target == null ? new Target(host) : target;
     target.fixed |= fixed;
     if (!target.addresses.contains(address)) {
       target.addresses.add(address);
@@ -276,7 +255,7 @@ final class BootstrapPeers implements PeerListener {
     Target target = targets.get(connection.remotePeer());
     if (target != null) {
       target.connectedAt = host.loop().now();
-      target.failures = 0;
+      target.dialer.connected();
       target.otherPeer = null;
       target.identified = false;
     }
@@ -298,11 +277,10 @@ final class BootstrapPeers implements PeerListener {
     if (target == null) {
       return;
     }
-    target.waitFromNow(host.loop());
-    boolean stable = target.waitingSince - target.connectedAt >= STABLE_MILLIS;
-    target.closings = stable ? 0 : Math.min(MAX_DOUBLINGS, target.closings + 1);
-    boolean refuses =
-        !target.identified && target.waitingSince - target.connectedAt < REFUSAL_MILLIS;
+    target.dialer.waitFromNow();
+    long lasted = host.loop().now() - target.connectedAt;
+    target.closings = lasted >= STABLE_MILLIS ? 0 : target.closings + 1;
+    boolean refuses = !target.identified && lasted < REFUSAL_MILLIS;
     if (!refuses) {
       LOG.info("the bootstrap peer {} is disconnected", peer);
     } else if (!target.refuses) {
@@ -336,21 +314,20 @@ final class BootstrapPeers implements PeerListener {
 
   private void identify(Target target) {
     Multiaddr address = target.addresses.get(0);
-    target.dialling = true;
-    target.waitFromNow(host.loop());
-    host.connect(address)
+    target
+        .dialer
+        .dial(List.of(address))
         .onComplete(
             connection -> {
               unidentified.remove(target);
               learned(address, connection);
             },
             failure -> {
-              target.dialling = false;
               target.failure = failure;
               if (host.peerId().equals(answered(failure))) {
                 unidentified.remove(target);
               } else {
-                failed(WebSocketAddress.of(address).url(), target, FailureText.of(failure));
+                logFailure(WebSocketAddress.of(address).url(), target, FailureText.of(failure));
               }
             });
   }
@@ -381,28 +358,17 @@ final class BootstrapPeers implements PeerListener {
     }
   }
 
-  /** Dials all addresses at once; the host makes one connection. */
   private void dial(PeerId peer, Target target) {
-    target.dialling = true;
-    target.waitFromNow(host.loop());
-    List<Future<Connection>> dials = target.addresses.stream().map(host::connect).toList();
-    Future.any(dials).onComplete(done -> dialled(peer, target, dials));
+    target
+        .dialer
+        .dial(target.addresses)
+        .onComplete(connection -> target.failure = null, failure -> failed(peer, target, failure));
   }
 
-  private void dialled(PeerId peer, Target target, List<Future<Connection>> dials) {
-    target.dialling = false;
-    if (dials.stream().anyMatch(Future::succeeded)) {
-      target.failure = null;
-      return;
-    }
-    target.failure = dials.get(0).cause();
+  private void failed(PeerId peer, Target target, Throwable failure) {
+    target.failure = failure;
     target.refuses = false;
-    target.otherPeer =
-        dials.stream()
-            .map(dial -> answered(dial.cause()))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
+    target.otherPeer = answered(failure);
     if (target.otherPeer != null && !target.learnedAt.isEmpty()) {
       learnAgain(peer, target);
       return;
@@ -411,15 +377,14 @@ final class BootstrapPeers implements PeerListener {
         rules.isUnlisted(peer)
             ? "p2p.allow_peers of this node does not list it"
             : FailureText.of(target.failure);
-    failed(peer.toString(), target, reason);
+    logFailure(peer.toString(), target, reason);
   }
 
-  private static void failed(String peer, Target target, String reason) {
-    if (target.failures == 0) {
+  private static void logFailure(String peer, Target target, String reason) {
+    if (target.dialer.failures() == 1) {
       LOG.warn("the bootstrap peer {} cannot be reached and is tried again: {}", peer, reason);
     } else {
       LOG.debug("the bootstrap peer {} cannot be reached: {}", peer, reason);
     }
-    target.failures = Math.min(MAX_DOUBLINGS, target.failures + 1);
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import dev.parley.base.Backoff;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.kad.Kademlia;
@@ -18,8 +19,7 @@ final class PeerFinder {
 
   private static final long CHECK_MILLIS = 5_000;
   private static final int MAX_DIALS = 4;
-  private static final long MIN_DELAY_MILLIS = 10_000;
-  private static final long MAX_DELAY_MILLIS = 600_000;
+  private static final Backoff BACKOFF = new Backoff(10_000, 600_000);
 
   /** Peers in the table answered recently, so their addresses are tried more than once. */
   private static final long LIFETIME_MILLIS = 600_000;
@@ -30,7 +30,7 @@ final class PeerFinder {
   private final Host host;
   private final Kademlia kademlia;
   private final Loop.Timer timer;
-  private long delay = MIN_DELAY_MILLIS;
+  private int fruitlessLookups;
   private long nextLookup;
   private int connectedBefore;
   private boolean searching;
@@ -39,7 +39,7 @@ final class PeerFinder {
   private PeerFinder(Host host, Kademlia kademlia) {
     this.host = host;
     this.kademlia = kademlia;
-    this.nextLookup = host.loop().now() + withJitter(MIN_DELAY_MILLIS);
+    this.nextLookup = afterBackoff();
     this.timer = host.loop().every(CHECK_MILLIS, this::check);
   }
 
@@ -55,8 +55,8 @@ final class PeerFinder {
   private void check() {
     ConnectionSummary now = ConnectionSummary.of(host);
     if (now.connected().size() < connectedBefore) {
-      delay = MIN_DELAY_MILLIS;
-      nextLookup = Math.min(nextLookup, host.loop().now() + withJitter(delay));
+      fruitlessLookups = 0;
+      nextLookup = Math.min(nextLookup, afterBackoff());
     }
     connectedBefore = now.connected().size();
     if (now.areEnough()) {
@@ -109,11 +109,11 @@ final class PeerFinder {
     if (closed) {
       return;
     }
-    delay = foundNew ? MIN_DELAY_MILLIS : Math.min(2 * delay, MAX_DELAY_MILLIS);
-    nextLookup = host.loop().now() + withJitter(delay);
+    fruitlessLookups = foundNew ? 0 : fruitlessLookups + 1;
+    nextLookup = afterBackoff();
   }
 
-  private long withJitter(long millis) {
-    return millis / 2 + (long) (host.loop().random().nextDouble() * millis / 2);
+  private long afterBackoff() {
+    return host.loop().now() + BACKOFF.jittered(fruitlessLookups, host.loop().random());
   }
 }

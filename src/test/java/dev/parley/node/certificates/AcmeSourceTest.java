@@ -97,15 +97,15 @@ class AcmeSourceTest {
 
   @Test
   void a_node_that_crashes_in_each_order_keeps_to_the_budgets() {
-    JsonObject saved = new Backoff().toJson();
+    JsonObject saved = new OrderSchedule().toJson();
     int orders = 0;
     for (int minute = 0; minute < 7 * 24 * 60; minute++) {
       Instant time = now.plus(Duration.ofMinutes(minute));
-      Backoff backoff = Backoff.of(saved);
-      if (!time.isBefore(backoff.next(1))) {
-        backoff.attempting(time);
-        backoff.ordering(time);
-        saved = backoff.toJson();
+      OrderSchedule schedule = OrderSchedule.of(saved);
+      if (!time.isBefore(schedule.next(1))) {
+        schedule.attempting(time);
+        schedule.ordering(time);
+        saved = schedule.toJson();
         assertThat(++orders).isLessThanOrEqualTo(5 + minute / 15);
       }
     }

@@ -1,5 +1,6 @@
 package dev.parley.neighbours.demos.client;
 
+import dev.parley.base.Backoff;
 import dev.parley.client.UnreachableException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -254,12 +255,10 @@ final class ReconnectingSession implements ServerConnection.Owner {
    * @param least the delay that the server requested
    */
   private void retry(Duration least) {
-    long first = options.firstRetry().toMillis();
-    long delay = Math.min(options.lastRetry().toMillis(), first << Math.min(failures, 20));
-    failures++;
-    long chance = ThreadLocalRandom.current().nextLong(delay / 2 + 1);
+    Backoff backoff = new Backoff(options.firstRetry().toMillis(), options.lastRetry().toMillis());
+    long delay = backoff.jittered(failures++, ThreadLocalRandom.current());
     vertx.setTimer(
-        Math.max(1, Math.max(least.toMillis(), delay - chance)),
+        Math.max(1, Math.max(least.toMillis(), delay)),
         timer -> {
           if (!closed) {
             dial()

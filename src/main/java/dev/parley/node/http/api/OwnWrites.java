@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.NetworkClient;
 import dev.parley.node.bus.NetworkState;
@@ -48,8 +49,7 @@ public final class OwnWrites implements Entrance {
   /** Gossip is much faster than this. After it, the node asks its peers for the record. */
   private static final long ASK_PEERS_MS = 250;
 
-  private static final long FIRST_PAUSE_MS = 2;
-  private static final long LONGEST_PAUSE_MS = 100;
+  private static final Backoff PAUSES = new Backoff(2, 100);
   static final int MAX_WAITING = 256;
   static final int MAX_WAITING_PER_IP = 64;
 
@@ -210,7 +210,7 @@ public final class OwnWrites implements Entrance {
     waiting++;
     waitingByIp.merge(ip, 1, Integer::sum);
     return new Wait(call.credentials().user())
-        .pause(missing, FIRST_PAUSE_MS)
+        .pause(missing, 0)
         .andThen(
             ended -> {
               waiting--;
@@ -241,19 +241,19 @@ public final class OwnWrites implements Entrance {
       this.user = user;
     }
 
-    Future<Void> pause(List<Query.Write> writes, long pauseMs) {
+    Future<Void> pause(List<Query.Write> writes, int polls) {
       return vertx
-          .timer(pauseMs)
+          .timer(PAUSES.delay(polls))
           .compose(paused -> missing(user, writes))
           .compose(
               missing ->
                   missing.isEmpty()
                       ? Future.succeededFuture()
-                      : network.state().compose(state -> goOn(missing, pauseMs, limitMs(state))));
+                      : network.state().compose(state -> goOn(missing, polls, limitMs(state))));
     }
 
-    private Future<Void> goOn(List<Query.Write> missing, long pauseMs, long limitMs) {
-      waitedMs += pauseMs;
+    private Future<Void> goOn(List<Query.Write> missing, int polls, long limitMs) {
+      waitedMs += PAUSES.delay(polls);
       if (waitedMs >= limitMs) {
         missing.forEach(write -> settled.add(user, write));
         return Future.succeededFuture();
@@ -264,7 +264,7 @@ public final class OwnWrites implements Entrance {
             .collect(groupingBy(Query.Write::domain, mapping(Query.Write::key, toList())))
             .forEach(network::askPeers);
       }
-      return pause(missing, Math.min(LONGEST_PAUSE_MS, 2 * pauseMs));
+      return pause(missing, polls + 1);
     }
   }
 }

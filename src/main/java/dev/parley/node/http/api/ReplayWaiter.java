@@ -1,5 +1,6 @@
 package dev.parley.node.http.api;
 
+import dev.parley.base.Backoff;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.WriterClient;
@@ -16,8 +17,7 @@ import java.util.stream.IntStream;
  */
 public final class ReplayWaiter {
 
-  private static final long FIRST_PAUSE_MS = 10;
-  private static final long LAST_PAUSE_MS = 2_560;
+  private static final Backoff PAUSES = new Backoff(10, 2_560);
 
   private final Vertx vertx;
   private final int maxWaiting;
@@ -47,12 +47,13 @@ public final class ReplayWaiter {
                 return Future.succeededFuture(first);
               }
               waiting++;
-              return poll(submit, first, FIRST_PAUSE_MS).andThen(done -> waiting--);
+              return poll(submit, first, 0).andThen(done -> waiting--);
             });
   }
 
   private Future<List<Outcome>> poll(
-      Supplier<Future<List<Outcome>>> submit, List<Outcome> before, long pauseMs) {
+      Supplier<Future<List<Outcome>>> submit, List<Outcome> before, int polls) {
+    long pauseMs = PAUSES.delay(polls);
     return vertx
         .timer(pauseMs)
         .compose(paused -> submit.get())
@@ -63,8 +64,8 @@ public final class ReplayWaiter {
                     .toList())
         .compose(
             outcomes ->
-                isBusy(outcomes) && pauseMs < LAST_PAUSE_MS
-                    ? poll(submit, outcomes, 2 * pauseMs)
+                isBusy(outcomes) && pauseMs < PAUSES.maxMillis()
+                    ? poll(submit, outcomes, polls + 1)
                     : Future.succeededFuture(outcomes));
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.node.replication.sync;
 
+import dev.parley.base.Backoff;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.PeerId;
@@ -33,7 +34,7 @@ final class PeerSync {
   }
 
   private static final long FIRST_DELAY_MILLIS = 20;
-  private static final int MAX_DOUBLINGS = 16;
+  private static final Backoff AFTER_FAILURE = new Backoff(1_000, 32_000);
 
   /** Fewer failed sessions in a row are normal, for example when a peer restarts. */
   private static final int LASTING_FAILURES = 3;
@@ -188,9 +189,7 @@ final class PeerSync {
 
   /** The delay before the next urgent session, which doubles each time. */
   long nextDelay(long maxMillis) {
-    long delay = Math.min(maxMillis, FIRST_DELAY_MILLIS << doublings);
-    doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
-    return delay;
+    return new Backoff(FIRST_DELAY_MILLIS, maxMillis).delay(doublings++);
   }
 
   /** Marks an urgent session as scheduled; false if one already was. */
@@ -206,8 +205,7 @@ final class PeerSync {
 
   /** Delays the next session; the delay doubles with each failure. */
   void failed(long now) {
-    failures = Math.min(failures + 1, 6);
-    retryAt = now + (500L << failures);
+    retryAt = now + AFTER_FAILURE.delay(failures++);
   }
 
   void succeeded() {

@@ -1,5 +1,6 @@
 package dev.parley.node.replication.transfer;
 
+import dev.parley.base.Backoff;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
@@ -39,8 +40,7 @@ final class Source {
   /** Slower answers shrink the window, so that little waits in front of a reader's piece. */
   private static final long SLOW_MILLIS = 1_000;
 
-  private static final long FIRST_PAUSE_MILLIS = 1_000;
-  private static final long MAX_PAUSE_MILLIS = 600_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 600_000);
 
   private final Host host;
   private final Loop loop;
@@ -58,7 +58,7 @@ final class Source {
   private int window = FIRST_WINDOW;
   private int inFlight;
   private long pausedUntil;
-  private long nextPause = FIRST_PAUSE_MILLIS;
+  private int pauses;
   private boolean asking;
   private boolean awake;
   private boolean closed;
@@ -251,7 +251,7 @@ final class Source {
         .store(download, index, bytes)
         .onSuccess(
             stored -> {
-              nextPause = FIRST_PAUSE_MILLIS;
+              pauses = 0;
               if (isLimited(download.file())) {
                 long size = download.file().size();
                 // The list creates the file on the disk, so it pays what a tiny file lacks.
@@ -279,8 +279,7 @@ final class Source {
   private void failed(Throwable cause) {
     if (pausedUntil <= loop.now()) {
       LOG.debug("cannot fetch files from {}: {}", peer, cause.toString());
-      pausedUntil = loop.now() + nextPause;
-      nextPause = Math.min(MAX_PAUSE_MILLIS, 2 * nextPause);
+      pausedUntil = loop.now() + BACKOFF.delay(pauses++);
       window = 1;
     }
     questions.addAll();

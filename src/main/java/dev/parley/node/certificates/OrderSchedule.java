@@ -1,5 +1,6 @@
 package dev.parley.node.certificates;
 
+import dev.parley.base.Backoff;
 import dev.parley.node.bus.Warning;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -14,10 +15,10 @@ import java.util.List;
  * <p>The wait doubles with each failure. A restart skips that wait, since the operator may have
  * fixed the cause. It skips neither the authority's Retry-After nor the budgets for orders.
  */
-final class Backoff {
+final class OrderSchedule {
 
-  private static final Duration FIRST_WAIT = Duration.ofMinutes(2);
-  private static final Duration LONGEST_WAIT = Duration.ofHours(4);
+  private static final Backoff WAIT =
+      new Backoff(Duration.ofMinutes(2).toMillis(), Duration.ofHours(4).toMillis());
   private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
 
@@ -76,8 +77,7 @@ final class Backoff {
 
   void failed(Instant now, Warning why, Duration retryAfter) {
     failure = why;
-    Duration wait = FIRST_WAIT.multipliedBy(1L << Math.min(failures++, 10));
-    retryAt = now.plus(Collections.min(List.of(wait, LONGEST_WAIT)));
+    retryAt = now.plusMillis(WAIT.delay(failures++));
     notBefore =
         latest(notBefore, now.plus(Collections.min(List.of(retryAfter, LONGEST_RETRY_AFTER))));
   }
@@ -109,19 +109,19 @@ final class Backoff {
   }
 
   /** Throws an unchecked exception if the JSON is not that of {@link #toJson}. */
-  static Backoff of(JsonObject json) {
-    Backoff backoff = new Backoff();
-    backoff.lastAttempt = Instant.parse(json.getString("last_attempt"));
-    backoff.lastSuccess = Instant.parse(json.getString("last_success"));
-    backoff.notBefore = Instant.parse(json.getString("not_before"));
-    backoff.hourlyFullAt = Instant.parse(json.getString("hourly_budget_full_at"));
-    backoff.dailyFullAt = Instant.parse(json.getString("daily_budget_full_at"));
-    backoff.failures = json.getInteger("failures");
+  static OrderSchedule of(JsonObject json) {
+    OrderSchedule schedule = new OrderSchedule();
+    schedule.lastAttempt = Instant.parse(json.getString("last_attempt"));
+    schedule.lastSuccess = Instant.parse(json.getString("last_success"));
+    schedule.notBefore = Instant.parse(json.getString("not_before"));
+    schedule.hourlyFullAt = Instant.parse(json.getString("hourly_budget_full_at"));
+    schedule.dailyFullAt = Instant.parse(json.getString("daily_budget_full_at"));
+    schedule.failures = json.getInteger("failures");
     if (json.containsKey("code")) {
-      backoff.failure =
+      schedule.failure =
           new Warning(Warning.Code.valueOf(json.getString("code")), json.getString("detail"));
     }
-    return backoff;
+    return schedule;
   }
 
   private static Instant latest(Instant... times) {

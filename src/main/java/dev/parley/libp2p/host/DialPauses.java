@@ -1,29 +1,25 @@
 package dev.parley.libp2p.host;
 
+import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.Loop;
 import java.util.Map;
 
-/** Exponential backoff: after each failure the pause doubles, until a success ends it. */
-final class Backoff<K> {
+/** The peers or addresses that are not dialled for a while, because their last dials failed. */
+final class DialPauses<K> {
 
   /** The oldest failure is evicted first; its backoff then ends early. */
   private static final int MAX_REMEMBERED = 4_096;
 
-  /** Enough for every sensible maximum. */
-  private static final int MAX_DOUBLINGS = 30;
-
   private record Failures(int count, long until) {}
 
   private final Loop loop;
-  private final long firstMillis;
-  private final long longestMillis;
+  private final Backoff backoff;
   private final Map<K, Failures> failures = new BoundedMap<>(MAX_REMEMBERED);
 
-  Backoff(Loop loop, long firstMillis, long longestMillis) {
+  DialPauses(Loop loop, Backoff backoff) {
     this.loop = loop;
-    this.firstMillis = firstMillis;
-    this.longestMillis = longestMillis;
+    this.backoff = backoff;
   }
 
   /** Milliseconds until the next attempt is allowed; 0 if it is allowed now. */
@@ -35,11 +31,8 @@ final class Backoff<K> {
   void failed(K what) {
     Failures known = failures.get(what);
     int count = known == null ? 0 : known.count;
-    boolean longest = firstMillis >= longestMillis >> count;
-    long most = longest ? longestMillis : firstMillis << count;
-    // Half of the pause is random, so that hosts which failed together don't retry together.
-    long delay = most / 2 + (long) (loop.random().nextDouble() * (most - most / 2));
-    failures.put(what, new Failures(Math.min(count + 1, MAX_DOUBLINGS), loop.now() + delay));
+    failures.put(
+        what, new Failures(count + 1, loop.now() + backoff.jittered(count, loop.random())));
   }
 
   void succeeded(K what) {
@@ -48,7 +41,7 @@ final class Backoff<K> {
 
   /** Removes entries whose pause ended long ago. */
   void sweep() {
-    long longAgo = loop.now() - longestMillis;
+    long longAgo = loop.now() - backoff.maxMillis();
     failures.values().removeIf(each -> each.until < longAgo);
   }
 }
