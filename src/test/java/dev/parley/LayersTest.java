@@ -43,12 +43,13 @@ class LayersTest {
   private static final String REPLICATION = "protocol node.bus libp2p node.replication.intake";
 
   /**
-   * Each layer, with those that it may use beside {@code base} and {@code base.netty}. A layer is a
-   * package with those of its sub-packages that are not listed here.
+   * Each layer, with those that it may use beside the three of {@code base}. A layer is a package
+   * with those of its sub-packages that are not listed here.
    */
   private static final Map<String, String> LAYERS =
       Map.ofEntries(
           Map.entry("base", ""),
+          Map.entry("base.async", ""),
           Map.entry("base.netty", ""),
           Map.entry("protocol", ""),
           Map.entry("crypto", "protocol"),
@@ -116,7 +117,7 @@ class LayersTest {
   @ParameterizedTest(name = "{0} may use {1}")
   @MethodSource("layers")
   void a_package_uses_only_the_packages_listed_for_it(String name, String used) {
-    List<String> allowed = List.of((name + " base base.netty " + used).split(" "));
+    List<String> allowed = List.of((name + " base base.async base.netty " + used).split(" "));
 
     noClasses()
         .that(inLayers(List.of(name)))

@@ -1,6 +1,8 @@
 package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.GroupClient.OpStore;
 import dev.parley.protocol.ChatKind;
@@ -212,12 +214,8 @@ public final class OpSender {
 
   /** Sends a chain of ops in order; returns the receipt of the first op. */
   private Future<Receipt> postAll(List<MemberOp> ops, int each) {
-    Future<Receipt> done = post(ops.subList(0, Math.min(ops.size(), each)), false);
-    for (int from = each; from < ops.size(); from += each) {
-      List<MemberOp> some = ops.subList(from, Math.min(ops.size(), from + each));
-      done = done.compose(first -> post(some, false).map(first));
-    }
-    return done;
+    return AsyncLoop.map(Chunks.of(ops, each), some -> post(some, false))
+        .map(receipts -> receipts.get(0));
   }
 
   /** Sends one op. The removal of another user is kept, since the node could hide it later. */

@@ -1,6 +1,7 @@
 package dev.parley.client.files;
 
 import dev.parley.base.Backoff;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.SignedRequests;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class Patience {
 
   <T> Future<T> run(Supplier<Future<T>> step) {
     AtomicReference<T> result = new AtomicReference<>();
-    return Pipeline.repeat(
+    return AsyncLoop.repeat(
             () ->
                 step.get()
                     .map(

@@ -1,5 +1,6 @@
 package dev.parley.node.network;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.JoinBudget;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.node.bus.Invitation;
@@ -12,6 +13,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
@@ -63,12 +65,11 @@ final class EndedLinks {
         .invitations(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(
             page -> {
-              Future<Void> done = Future.succeededFuture();
-              for (Invitation link : page.invitations()) {
-                if (link.author().equals(root.address()) && hasEnded(link)) {
-                  done = done.compose(earlier -> revokeWithinBudget(root, link));
-                }
-              }
+              List<Invitation> ended =
+                  page.invitations().stream()
+                      .filter(link -> link.author().equals(root.address()) && hasEnded(link))
+                      .toList();
+              Future<Void> done = AsyncLoop.forEach(ended, link -> revokeWithinBudget(root, link));
               return page.next() == null ? done : done.compose(all -> revoke(root, page.next()));
             });
   }

@@ -1,5 +1,6 @@
 package dev.parley.node.network;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.Author;
 import dev.parley.client.Change;
 import dev.parley.client.OpAttempts;
@@ -128,11 +129,7 @@ final class RootOps implements OpAttempts.Target<Void> {
 
   @Override
   public Future<?> storeAll(List<MemberOp> chain) {
-    Future<Void> done = Future.succeededFuture();
-    for (MemberOp op : chain) {
-      done = done.compose(before -> store(op));
-    }
-    return done;
+    return AsyncLoop.forEach(chain, this::store);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.parley.node.replication.sync;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.node.bus.PeerDifferences.DayCounts;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.replication.sync.Comparison.Total;
@@ -141,6 +142,6 @@ final class DomainComparison {
 
   /** Takes one item after the other, until there is none; a step may add more. */
   private static <T> Future<Void> drain(Deque<T> open, Function<T, Future<Void>> step) {
-    return Pipeline.repeat(() -> !open.isEmpty(), () -> step.apply(open.poll()));
+    return AsyncLoop.whileTrue(() -> !open.isEmpty(), () -> step.apply(open.poll()));
   }
 }

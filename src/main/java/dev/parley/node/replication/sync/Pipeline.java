@@ -2,8 +2,6 @@ package dev.parley.node.replication.sync;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Requests items one after the other while earlier ones are still being processed. A limit on the
@@ -39,26 +37,6 @@ final class Pipeline {
     Pipeline pipeline = new Pipeline(maxInFlight, source);
     pipeline.proceed();
     return pipeline.done.future();
-  }
-
-  /**
-   * Runs one step after the other while a condition holds. A chain of composed futures would keep
-   * every step in memory, and overflow the stack when it ends.
-   */
-  static Future<Void> repeat(BooleanSupplier condition, Supplier<Future<Void>> step) {
-    return run(
-        1,
-        new Source() {
-          @Override
-          public boolean hasNext() {
-            return condition.getAsBoolean();
-          }
-
-          @Override
-          public Future<Future<Void>> next() {
-            return Future.succeededFuture(step.get());
-          }
-        });
   }
 
   /** A loop instead of a recursion, because futures may be complete at once. */

@@ -1,5 +1,6 @@
 package dev.parley.node.replication.sync;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.node.bus.PeerDifferences.DayCounts;
 import dev.parley.node.replication.sync.ComparedNode.HashedCopy;
 import dev.parley.node.replication.sync.Comparison.Copy;
@@ -74,7 +75,7 @@ final class RangeMerge {
   Future<Void> compare(RangeCounts counted) {
     RangePages one = new RangePages(left, domain, counted.range());
     RangePages other = new RangePages(right, domain, counted.range());
-    return Pipeline.repeat(
+    return AsyncLoop.whileTrue(
             () -> !hasEnough() && !(one.hasEnded() && other.hasEnded()),
             () -> mergePages(one, other))
         .compose(done -> checkSuspects())

@@ -1,6 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.intake.Replica;
@@ -74,7 +75,7 @@ final class RangeSync implements DomainSync {
         .compose(greeted -> begin(cutoffMs, kept, greeted, all))
         .compose(
             compared ->
-                Pipeline.repeat(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
+                AsyncLoop.whileTrue(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
         .compose(done -> finish());
   }
 

@@ -1,6 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncAnswer;
@@ -85,7 +86,7 @@ final class TreeSync implements DomainSync {
         .compose(
             differing -> {
               buckets = differing;
-              return Pipeline.repeat(
+              return AsyncLoop.whileTrue(
                   () -> !buckets.isEmpty() && !stats.isOverdue(), this::compareBuckets);
             })
         .onSuccess(
@@ -184,8 +185,8 @@ final class TreeSync implements DomainSync {
     stats.differs(missing.size(), surplus.size());
     Deque<Hash> toFetch = keys(missing);
     Deque<Hash> toPush = keys(surplus);
-    return Pipeline.repeat(() -> !toFetch.isEmpty(), () -> fetch(toFetch))
-        .compose(done -> Pipeline.repeat(() -> !toPush.isEmpty(), () -> push(toPush)));
+    return AsyncLoop.whileTrue(() -> !toFetch.isEmpty(), () -> fetch(toFetch))
+        .compose(done -> AsyncLoop.whileTrue(() -> !toPush.isEmpty(), () -> push(toPush)));
   }
 
   private static Deque<Hash> keys(Set<Bytes> items) {

@@ -1,5 +1,6 @@
 package dev.parley.node.replication.transfer;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
@@ -90,7 +91,7 @@ final class FileServer {
   /** What cannot be read now is answered as missing: the peer asks again later. */
   private Future<byte[]> answer(TransferRequest request) {
     if (request instanceof TransferRequest.Have have) {
-      return Sequence.map(have.refs(), this::held).map(TransferCodec::encodeHeld);
+      return AsyncLoop.map(have.refs(), this::held).map(TransferCodec::encodeHeld);
     }
     TransferRequest.Get get = (TransferRequest.Get) request;
     return files

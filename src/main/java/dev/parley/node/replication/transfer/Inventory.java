@@ -1,5 +1,6 @@
 package dev.parley.node.replication.transfer;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.protocol.FileRef;
@@ -152,7 +153,7 @@ final class Inventory {
   private void scan(FileRef after, Count left) {
     files
         .page(after, TransferCodec.MAX_FILES)
-        .compose(page -> Sequence.map(page.files(), file -> count(file, left)).map(page))
+        .compose(page -> AsyncLoop.map(page.files(), file -> count(file, left)).map(page))
         .onComplete(page -> loop.execute(() -> scanned(page, left)), this::scanFailed);
   }
 
@@ -214,7 +215,7 @@ final class Inventory {
         .page(after, TransferCodec.MAX_FILES)
         .compose(
             page ->
-                Sequence.map(page.files(), this::unlessComplete)
+                AsyncLoop.map(page.files(), this::unlessComplete)
                     .map(found -> found.stream().filter(Objects::nonNull).toList())
                     .map(incomplete -> new LiveFile.Page(incomplete, page.next())));
   }

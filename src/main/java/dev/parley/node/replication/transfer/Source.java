@@ -1,6 +1,7 @@
 package dev.parley.node.replication.transfer;
 
 import dev.parley.base.Backoff;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
@@ -168,7 +169,7 @@ final class Source {
   private Future<Void> offered(List<LiveFile> files, List<BitSet> held) {
     List<Integer> offers =
         IntStream.range(0, files.size()).filter(i -> held.get(i) != null).boxed().toList();
-    return Sequence.map(
+    return AsyncLoop.map(
             offers, i -> shared.offered(this, files.get(i), held.get(i)).otherwiseEmpty())
         .mapEmpty();
   }
