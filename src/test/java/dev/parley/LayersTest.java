@@ -95,7 +95,9 @@ class LayersTest {
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry("node.store", "db rows inbox group purge events"),
-          Map.entry("node.http", "pool server tls monitor api events push operator network pages"),
+          Map.entry(
+              "node.http",
+              "gzip request pool server tls monitor api events push operator network pages"),
           Map.entry("neighbours.demos", "proof bus mail server client"),
           Map.entry("cli", "shell load key link chat node network direct demos bench"));
 

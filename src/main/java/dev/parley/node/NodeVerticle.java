@@ -29,6 +29,7 @@ import dev.parley.node.network.MembershipSetup;
 import dev.parley.node.network.MembershipVerticle;
 import dev.parley.node.network.NodeMembership;
 import dev.parley.node.network.ThisNode;
+import dev.parley.node.peers.P2pVerticle;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.OpenFiles;
 import dev.parley.node.store.db.StoreException;

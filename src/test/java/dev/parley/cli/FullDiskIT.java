@@ -9,7 +9,7 @@ import dev.parley.TestSize;
 import dev.parley.Wait;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
-import dev.parley.node.bus.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -13,7 +13,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.http.TestUser;
-import dev.parley.node.http.server.Endpoint;
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.tls.HeavyConnections;
 import dev.parley.node.http.tls.TestTls;

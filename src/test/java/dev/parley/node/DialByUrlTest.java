@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.PeerCommand;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.PeerCommand;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;

@@ -2,7 +2,8 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.Verifier;
 import dev.parley.node.store.db.StoreOptions;

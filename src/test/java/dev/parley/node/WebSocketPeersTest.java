@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.network.NetworkState;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.http.api.MessageBody;
-import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.store.Records;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

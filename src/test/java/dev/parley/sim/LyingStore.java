@@ -2,9 +2,9 @@ package dev.parley.sim;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.replication.intake.RecordStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;

@@ -2,12 +2,12 @@ package dev.parley.sim;
 
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Roster;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.replication.intake.RecordStore;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Domain;

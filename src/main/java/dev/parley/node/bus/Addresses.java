@@ -1,5 +1,10 @@
 package dev.parley.node.bus;
 
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.network.MeshQuery;
+import dev.parley.node.bus.network.NetworkQuery;
+import dev.parley.node.bus.network.PeerClocks;
+import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.protocol.NodeId;
 
 /**

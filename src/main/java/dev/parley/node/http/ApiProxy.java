@@ -2,8 +2,8 @@ package dev.parley.node.http;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.base.netty.Channels;
+import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.server.BodyReader;
-import dev.parley.node.http.server.Credentials;
 import dev.parley.node.http.server.HttpExchange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,11 +1,11 @@
 package dev.parley.node.http;
 
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.Discovery;
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Gossip;
-import dev.parley.node.bus.NetworkState.Peer;
-import dev.parley.node.bus.NetworkState.Sync;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.Discovery;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Gossip;
+import dev.parley.node.bus.network.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState.Sync;
 import dev.parley.node.http.api.ReplicationMetrics;
 import dev.parley.node.http.events.StreamMetrics;
 import dev.parley.node.http.events.StreamQuota;
@@ -16,7 +16,7 @@ import dev.parley.node.http.pool.PoolOptions;
 import dev.parley.node.http.push.PushMetrics;
 import dev.parley.node.http.push.PushOptions;
 import dev.parley.node.http.push.WebPush;
-import dev.parley.node.http.server.Endpoint;
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.tls.CertificateMetrics;
 import dev.parley.node.http.tls.Certificates;

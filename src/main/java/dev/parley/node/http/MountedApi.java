@@ -2,9 +2,9 @@ package dev.parley.node.http;
 
 import dev.parley.base.netty.NettyContext;
 import dev.parley.node.http.events.EventStreams;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.EndpointRouter;
-import dev.parley.node.http.server.ErrorCode;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.node.http.server.RequestPipeline;
 import dev.parley.node.http.server.RoutedRequest;
 import io.vertx.core.Context;

@@ -1,8 +1,8 @@
 package dev.parley.node.store;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.Warnings;
 import dev.parley.protocol.Hlc;

@@ -2,10 +2,10 @@ package dev.parley.node.store;
 
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.purge.Purger;

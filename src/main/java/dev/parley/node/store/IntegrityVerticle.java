@@ -1,9 +1,9 @@
 package dev.parley.node.store;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.NetworkClient;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.TableFile;
 import dev.parley.node.store.db.Upgrade;

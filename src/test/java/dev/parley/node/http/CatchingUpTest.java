@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.MeshQuery;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.network.MeshQuery;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -3,12 +3,12 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage;
-import dev.parley.node.bus.EventPage.Resync;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.LiveEvents;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;

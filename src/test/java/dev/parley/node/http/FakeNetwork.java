@@ -3,12 +3,12 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.MeshQuery;
-import dev.parley.node.bus.NetworkQuery;
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Peer;
 import dev.parley.node.bus.Outcomes;
+import dev.parley.node.bus.network.MeshQuery;
+import dev.parley.node.bus.network.NetworkQuery;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.http.server.Endpoint;
+import dev.parley.node.http.request.Endpoint;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.MeshQuery;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.network.MeshQuery;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.api.OtherNode;
 import dev.parley.protocol.Bytes;

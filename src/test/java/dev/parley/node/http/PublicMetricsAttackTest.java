@@ -2,8 +2,8 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.TestUser.Reply;
 import java.io.IOException;
 import java.net.Socket;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import dev.parley.node.bus.Conversation;
-import dev.parley.node.bus.Event;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.events.Event;
 import dev.parley.node.store.events.TestFeed;
 import dev.parley.node.store.events.TestStream;
 import dev.parley.node.store.rows.Arrival;

@@ -3,9 +3,9 @@ package dev.parley.node.store;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;

@@ -2,8 +2,8 @@ package dev.parley.neighbours.demos.mail;
 
 import dev.parley.neighbours.demos.bus.MailBus;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.store.ExpiryClock;
 import dev.parley.node.store.IntegrityVerticle;
 import dev.parley.node.store.Store;

@@ -3,8 +3,8 @@ package dev.parley.node.http.api;
 import static dev.parley.node.http.server.IdentitiesSize.MAX_USERS;
 
 import dev.parley.node.bus.Conditions;
-import dev.parley.node.http.server.HttpError;
-import dev.parley.node.http.server.JsonReader;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;

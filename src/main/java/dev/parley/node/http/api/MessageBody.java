@@ -2,9 +2,9 @@ package dev.parley.node.http.api;
 
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
-import dev.parley.node.http.server.HttpError;
-import dev.parley.node.http.server.JsonReader;
-import dev.parley.node.http.server.QueryParameters;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.QueryParameters;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;

@@ -1,21 +1,21 @@
 package dev.parley.node.http.api;
 
-import dev.parley.node.bus.NetworkClient;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.monitor.NetworkJson;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.monitor.RecentAnswer;
 import dev.parley.node.http.monitor.StoreWarnings;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.request.Siblings;
 import dev.parley.node.http.server.Authenticator;
-import dev.parley.node.http.server.Credentials;
-import dev.parley.node.http.server.Endpoint;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.QueryParameters;
-import dev.parley.node.http.server.Siblings;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;

@@ -1,10 +1,10 @@
 package dev.parley.node.http.api;
 
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.http.server.ErrorCode;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.Wait;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
-import dev.parley.node.http.server.Wait;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.api;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.http.server.ErrorCode;
-import dev.parley.node.http.server.HttpError;
-import dev.parley.node.http.server.JsonReader;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

@@ -1,8 +1,8 @@
 package dev.parley.node.http.api;
 
-import dev.parley.node.bus.SignalClient;
+import dev.parley.node.bus.events.SignalClient;
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.server.Authenticator;
-import dev.parley.node.http.server.Endpoint;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.JsonWriter;

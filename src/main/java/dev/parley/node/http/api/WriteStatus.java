@@ -1,7 +1,7 @@
 package dev.parley.node.http.api;
 
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.http.server.Wait;
+import dev.parley.node.http.request.Wait;
 
 /** What a response says about a record that is stored. Of several, the first decides its code. */
 enum WriteStatus {

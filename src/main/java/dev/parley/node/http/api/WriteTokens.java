@@ -1,7 +1,7 @@
 package dev.parley.node.http.api;
 
 import dev.parley.node.bus.Query;
-import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import io.vertx.core.MultiMap;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.events;
 
-import dev.parley.node.bus.EventPage;
+import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.http.events.StreamMetrics.End;
-import dev.parley.node.http.server.ErrorCode;
-import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpExchange;
 import dev.parley.node.http.server.MemoryBudget;
 import dev.parley.protocol.Address;

@@ -1,10 +1,10 @@
 package dev.parley.node.http.events;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.EventPage;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.EventsClient;
-import dev.parley.node.bus.LiveEvents;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.EventsClient;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.http.events.StreamMetrics.End;
 import dev.parley.node.http.server.HttpExchange;
 import dev.parley.protocol.Address;

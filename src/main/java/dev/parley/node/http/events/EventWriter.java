@@ -1,8 +1,8 @@
 package dev.parley.node.http.events;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage.Resync;
-import dev.parley.node.bus.LiveEvents.Delivery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.node.http.api.RecordJsonWriter;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.JsonWriter;

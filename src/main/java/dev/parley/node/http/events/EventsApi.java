@@ -1,10 +1,10 @@
 package dev.parley.node.http.events;
 
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.ClientIp;
-import dev.parley.node.http.server.Endpoint;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.parley.node.http.events;
 
-import dev.parley.node.bus.LiveEvents;
-import dev.parley.node.bus.LiveEvents.Delivery;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Deque;

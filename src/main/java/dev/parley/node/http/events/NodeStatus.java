@@ -1,9 +1,9 @@
 package dev.parley.node.http.events;
 
-import dev.parley.node.bus.NetworkClient;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.monitor.RecentAnswer;
 import dev.parley.protocol.Domain;

@@ -1,6 +1,6 @@
 package dev.parley.node.http.events;
 
-import dev.parley.node.bus.EventPage.Resync;
+import dev.parley.node.bus.events.EventPage.Resync;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

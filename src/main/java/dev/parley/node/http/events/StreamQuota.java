@@ -1,7 +1,7 @@
 package dev.parley.node.http.events;
 
 import dev.parley.node.http.events.StreamMetrics.End;
-import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

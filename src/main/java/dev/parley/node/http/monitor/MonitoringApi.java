@@ -1,7 +1,5 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkClient;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.StoreCondition;
@@ -9,12 +7,14 @@ import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.files.FilesClient;
+import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.Cors;
-import dev.parley.node.http.server.Endpoint;
-import dev.parley.node.http.server.ErrorCode;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.Future;

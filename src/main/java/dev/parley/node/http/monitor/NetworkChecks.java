@@ -1,6 +1,6 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.monitor.PeerView.State;
 import dev.parley.node.http.monitor.Problem.Code;
 import java.util.List;

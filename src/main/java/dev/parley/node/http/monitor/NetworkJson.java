@@ -1,8 +1,8 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.protocol.JsonWriter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

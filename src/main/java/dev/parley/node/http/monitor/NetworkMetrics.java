@@ -1,8 +1,8 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.protocol.Domain;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.server.Incidents;
 
 /**

@@ -1,9 +1,9 @@
 package dev.parley.node.http.monitor;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.Blocked;
-import dev.parley.node.bus.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.Blocked;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 

@@ -1,7 +1,7 @@
 package dev.parley.node.http.monitor;
 
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.protocol.JsonWriter;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.network;
 
 import dev.parley.node.http.api.OpsBody;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
-import dev.parley.node.http.server.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

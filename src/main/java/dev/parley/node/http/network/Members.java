@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Roster;
-import dev.parley.node.http.server.Siblings;
+import dev.parley.node.http.request.Siblings;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.network;
 
-import dev.parley.node.bus.NetworkClient;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Identity;

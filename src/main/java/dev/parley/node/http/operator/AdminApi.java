@@ -2,12 +2,12 @@ package dev.parley.node.http.operator;
 
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.ClientIp;
-import dev.parley.node.http.server.Endpoint;
-import dev.parley.node.http.server.ErrorCode;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.node.http.server.HttpExchange;
 import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.Address;

@@ -1,10 +1,10 @@
 package dev.parley.node.http.operator;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.http.server.Endpoint;
-import dev.parley.node.http.server.ErrorCode;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.JsonWriter;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.node.bus.PeerDifferences;
-import dev.parley.node.bus.PeerDifferences.DayCounts;
-import dev.parley.node.bus.PeerDifferences.DomainDifference;
-import dev.parley.node.bus.PeerDifferences.RecordDifference;
+import dev.parley.node.bus.network.PeerDifferences;
+import dev.parley.node.bus.network.PeerDifferences.DayCounts;
+import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
+import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
 import dev.parley.protocol.JsonWriter;
 import java.time.LocalDate;
 

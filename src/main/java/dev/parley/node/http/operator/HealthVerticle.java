@@ -1,12 +1,12 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.node.bus.NetworkClient;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.files.FilesClient;
+import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.monitor.HealthMonitor;
 import dev.parley.node.http.monitor.MetricsScraper;
 import dev.parley.node.http.monitor.NodeDescription;

@@ -1,7 +1,7 @@
 package dev.parley.node.http.operator;
 
+import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.JsonReader;
 
 /** The body of a request for a temporary log level. */
 record LogLevelBody(String level, long minutes) {

@@ -1,10 +1,10 @@
 package dev.parley.node.http.operator;
 
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.Entrance;
-import dev.parley.node.http.server.ErrorCode;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.node.http.server.WriteLimit;
 import dev.parley.protocol.Address;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.operator;
 
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.Authenticator;
-import dev.parley.node.http.server.ErrorCode;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.protocol.JsonWriter;
 import java.time.InstantSource;
 

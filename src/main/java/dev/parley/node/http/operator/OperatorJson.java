@@ -1,11 +1,11 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.Blocked;
-import dev.parley.node.bus.NetworkState.Bootstrap;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreCondition.TableCheck;
 import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.Blocked;
+import dev.parley.node.bus.network.NetworkState.Bootstrap;
 import dev.parley.node.http.monitor.HealthMonitor;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.monitor.PeerView;

@@ -1,13 +1,13 @@
 package dev.parley.node.http.operator;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.PeerCommand;
-import dev.parley.node.bus.PeerCommand.Refused;
-import dev.parley.node.bus.PeerDifferences;
-import dev.parley.node.http.server.Endpoint;
-import dev.parley.node.http.server.ErrorCode;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.bus.network.PeerDifferences;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.node.http.server.ErrorCode;
-import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;

@@ -1,6 +1,6 @@
 package dev.parley.node.http.pages;
 
-import dev.parley.node.http.server.Gzip;
+import dev.parley.node.http.gzip.Gzip;
 import dev.parley.node.http.server.LocalMachine;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;

@@ -1,9 +1,9 @@
 package dev.parley.node.http.pages;
 
-import dev.parley.node.http.server.Endpoint;
-import dev.parley.node.http.server.ErrorCode;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.HttpError;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -1,7 +1,7 @@
 package dev.parley.node.http.push;
 
 import dev.parley.node.bus.News;
-import dev.parley.node.http.server.JsonReader;
+import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

@@ -1,10 +1,10 @@
 package dev.parley.node.http.push;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.EventsClient;
-import dev.parley.node.bus.LiveEvents;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.EventsClient;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.parley.node.http.push;
 
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.EventsClient;
 import dev.parley.node.bus.News;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.EventsClient;
 import dev.parley.node.http.pool.Pool;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;

@@ -1,6 +1,10 @@
 package dev.parley.node.http.server;
 
 import dev.parley.crypto.Signatures;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;

@@ -2,6 +2,7 @@ package dev.parley.node.http.server;
 
 import dev.parley.base.netty.Channels;
 import dev.parley.base.netty.RequestDecoder;
+import dev.parley.node.http.request.ErrorCode;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

@@ -1,5 +1,6 @@
 package dev.parley.node.http.server;
 
+import dev.parley.node.http.request.Credentials;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

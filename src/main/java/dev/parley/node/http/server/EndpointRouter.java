@@ -1,5 +1,10 @@
 package dev.parley.node.http.server;
 
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.Percent;
+import dev.parley.node.http.request.QueryParameters;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;

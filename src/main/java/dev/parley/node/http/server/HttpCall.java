@@ -2,6 +2,11 @@ package dev.parley.node.http.server;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Buffers;
+import dev.parley.node.http.gzip.Gzip;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.QueryParameters;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;

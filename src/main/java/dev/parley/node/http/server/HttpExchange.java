@@ -2,6 +2,9 @@ package dev.parley.node.http.server;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.SignedRecord;

@@ -1,7 +1,12 @@
 package dev.parley.node.http.server;
 
 import dev.parley.node.http.pool.Readiness;
-import dev.parley.node.http.server.Endpoint.Access;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.Endpoint.Access;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.Siblings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Pieces;
 import io.vertx.core.Context;

@@ -1,6 +1,8 @@
 package dev.parley.node.http.server;
 
 import dev.parley.base.netty.Channels;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;

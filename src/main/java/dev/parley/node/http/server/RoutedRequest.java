@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;

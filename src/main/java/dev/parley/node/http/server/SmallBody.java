@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import dev.parley.node.http.request.JsonReader;
+
 /** Reads request bodies that have at most one field. */
 public final class SmallBody {
 

@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderResult;

@@ -1,7 +1,7 @@
 package dev.parley.node.replication.gossip;
 
 import dev.parley.libp2p.Loop;
-import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.network.NetworkState;
 import org.HdrHistogram.Histogram;
 
 /** Counters of gossip, and how long records take from arrival to commit. For its loop only. */

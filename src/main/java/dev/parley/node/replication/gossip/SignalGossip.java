@@ -10,7 +10,7 @@ import dev.parley.libp2p.PubSubMessage;
 import dev.parley.libp2p.Topic;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.Validation;
-import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.protocol.CborInput;
 import dev.parley.protocol.CborOutput;

@@ -1,9 +1,9 @@
 package dev.parley.node.replication.intake;
 
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.PeerClocks;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;

@@ -7,6 +7,8 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.replication.sync.Comparison.Copy;
 import dev.parley.node.replication.sync.Comparison.Side;
+import dev.parley.node.replication.sync.wire.SyncRequest;
+import dev.parley.node.replication.sync.wire.UnknownDomain;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;

@@ -1,9 +1,10 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.node.bus.PeerDifferences.DayCounts;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.network.PeerDifferences.DayCounts;
 import dev.parley.node.replication.sync.Comparison.Total;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.sync.Range;

@@ -2,6 +2,8 @@ package dev.parley.node.replication.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.Arrays;

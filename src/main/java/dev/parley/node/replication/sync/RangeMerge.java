@@ -1,7 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.node.bus.PeerDifferences.DayCounts;
+import dev.parley.node.bus.network.PeerDifferences.DayCounts;
 import dev.parley.node.replication.sync.ComparedNode.HashedCopy;
 import dev.parley.node.replication.sync.Comparison.Copy;
 import dev.parley.node.replication.sync.Comparison.Difference;

@@ -1,6 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.base.Malformed;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;

@@ -7,6 +7,8 @@ import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.intake.Replica;
 import dev.parley.node.replication.intake.WorkerPool;
 import dev.parley.node.replication.sync.RangeTask.Action;
+import dev.parley.node.replication.sync.wire.ShortDigests;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.sync.Range;

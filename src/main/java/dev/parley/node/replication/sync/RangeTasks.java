@@ -1,6 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.node.replication.sync.RangeTask.Action;
+import dev.parley.node.replication.sync.wire.SyncCodec;
 import dev.parley.protocol.sync.Range;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.EventQuery;
+import dev.parley.node.bus.events.EventQuery;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;

@@ -6,6 +6,7 @@ import dev.parley.node.replication.sync.sketch.Peeler;
 import dev.parley.node.replication.sync.sketch.Sketch;
 import dev.parley.node.replication.sync.sketch.SketchSize;
 import dev.parley.node.replication.sync.sketch.Symbols;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.List;

@@ -9,6 +9,8 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

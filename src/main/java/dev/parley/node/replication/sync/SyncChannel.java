@@ -1,6 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 
 /** A stream to a peer, which answers requests in their order. */

@@ -1,6 +1,6 @@
 package dev.parley.node.replication.sync;
 
-import dev.parley.node.bus.NetworkState;
+import dev.parley.node.bus.network.NetworkState;
 
 /** Counters of all sessions. For one loop only. */
 final class SyncCounters {

@@ -5,6 +5,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.replication.intake.Replica.Stored;
+import dev.parley.node.replication.sync.wire.UnknownDomain;
 import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -7,6 +7,8 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.intake.Replica;
+import dev.parley.node.replication.sync.wire.SyncRequest;
+import dev.parley.node.replication.sync.wire.UnknownDomain;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;

@@ -3,6 +3,7 @@ package dev.parley.node.replication.sync;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.UnknownDomain;
 import io.vertx.core.eventbus.ReplyException;
 
 /** One request or query has failed. The stream stays usable, and other ranges may work. */

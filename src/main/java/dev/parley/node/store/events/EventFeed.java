@@ -1,10 +1,10 @@
 package dev.parley.node.store.events;
 
 import dev.parley.base.TokenBucket;
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage;
-import dev.parley.node.bus.EventPage.Resync;
-import dev.parley.node.bus.EventQuery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.inbox.FellowMembers;

@@ -1,7 +1,7 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Event;
 import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.events.Event;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.DialogRows;
 import dev.parley.node.store.inbox.InboxChats;

@@ -1,9 +1,9 @@
 package dev.parley.node.store.events;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.LiveEvents;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.node.store.db.Workers;

@@ -1,8 +1,8 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.LiveEvents;
-import dev.parley.node.bus.LiveEvents.Delivery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Event;
+import dev.parley.node.bus.events.Event;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxChats;
 import dev.parley.node.store.inbox.InboxKeys;

@@ -1,6 +1,6 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.EventQuery;
+import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Arrival;
 import dev.parley.node.store.rows.ArrivalLog;

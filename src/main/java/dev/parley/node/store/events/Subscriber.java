@@ -1,6 +1,6 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Event;
+import dev.parley.node.bus.events.Event;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;

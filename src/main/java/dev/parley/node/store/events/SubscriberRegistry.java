@@ -1,8 +1,8 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.LiveEvents.Delivery;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.node.store.events.Subscriber.Stream;
 import dev.parley.node.store.rows.Tag;

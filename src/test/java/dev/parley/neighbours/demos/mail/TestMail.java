@@ -8,7 +8,7 @@ import dev.parley.neighbours.demos.bus.PostResult;
 import dev.parley.neighbours.demos.mail.SignedCheckpoint.Signer;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
-import dev.parley.node.bus.PeerClocks;
+import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.store.ExpiryClock;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.db.Database;

@@ -8,8 +8,8 @@ import static dev.parley.node.http.FakeNetwork.peers;
 import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Peer;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.http.FakeNetwork;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.TestNode;

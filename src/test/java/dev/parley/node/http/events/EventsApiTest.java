@@ -3,9 +3,9 @@ package dev.parley.node.http.events;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.EventPage.Resync;
-import dev.parley.node.bus.NetworkState;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.ApiDescription;
 import dev.parley.node.http.FakeFeed;
 import dev.parley.node.http.FakeNetwork;

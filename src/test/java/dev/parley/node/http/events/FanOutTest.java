@@ -2,9 +2,9 @@ package dev.parley.node.http.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.LiveEvents;
-import dev.parley.node.bus.LiveEvents.Delivery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.RandomRecords;
 import io.vertx.core.Vertx;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.http.events.StreamQuota.Slot;
-import dev.parley.node.http.server.HttpError;
+import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.RandomRecords;
 import java.util.ArrayList;

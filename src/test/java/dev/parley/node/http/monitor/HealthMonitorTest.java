@@ -2,14 +2,14 @@ package dev.parley.node.http.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.DomainState;
-import dev.parley.node.bus.NetworkState.Peer;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreCondition.TableCheck;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.http.monitor.Problem.Code;
 import dev.parley.node.http.server.Incidents;
 import dev.parley.protocol.Domain;

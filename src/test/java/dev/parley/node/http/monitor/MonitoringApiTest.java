@@ -7,9 +7,9 @@ import static dev.parley.node.http.FakeNetwork.peer;
 import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.NetworkState;
-import dev.parley.node.bus.NetworkState.DomainState;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser;

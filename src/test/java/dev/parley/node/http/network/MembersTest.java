@@ -11,7 +11,7 @@ import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Roster;
 import dev.parley.node.bus.Standing;
-import dev.parley.node.http.server.Siblings;
+import dev.parley.node.http.request.Siblings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.NetworkSettings;

@@ -16,7 +16,7 @@ import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.WebClientVerticle;
 import dev.parley.node.http.network.PrivateNode.Chat;
 import dev.parley.node.http.network.PrivateNode.Link;
-import dev.parley.node.http.server.Endpoint;
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -8,12 +8,12 @@ import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.bus.PeerCommand;
-import dev.parley.node.bus.PeerCommand.Refused;
-import dev.parley.node.bus.PeerDifferences;
-import dev.parley.node.bus.PeerDifferences.DayCounts;
-import dev.parley.node.bus.PeerDifferences.DomainDifference;
-import dev.parley.node.bus.PeerDifferences.RecordDifference;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.bus.network.PeerDifferences;
+import dev.parley.node.bus.network.PeerDifferences.DayCounts;
+import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
+import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser;
 import dev.parley.node.http.TestUser.Reply;

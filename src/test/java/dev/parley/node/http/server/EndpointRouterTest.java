@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.http.RawConnection;
+import dev.parley.node.http.request.Endpoint;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.List;

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Stream;
 import dev.parley.node.Author;
-import dev.parley.node.PeerNetwork;
-import dev.parley.node.PeerNetwork.Peer;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import dev.parley.node.bus.confirm.ConfirmResult;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.node.replication.confirm.Siblings.Timed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

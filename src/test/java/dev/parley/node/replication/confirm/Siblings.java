@@ -2,10 +2,10 @@ package dev.parley.node.replication.confirm;
 
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.Author;
-import dev.parley.node.PeerNetwork;
-import dev.parley.node.PeerNetwork.Peer;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import dev.parley.node.bus.confirm.ConfirmResult;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;

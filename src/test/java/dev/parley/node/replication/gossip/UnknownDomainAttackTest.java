@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Topic;
-import dev.parley.node.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RawCbor;
 import io.vertx.core.buffer.Buffer;

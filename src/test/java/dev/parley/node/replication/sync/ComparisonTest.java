@@ -10,6 +10,7 @@ import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.replication.sync.Comparison.Difference;
 import dev.parley.node.replication.sync.Comparison.Result;
 import dev.parley.node.replication.sync.Comparison.Side;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;

@@ -7,6 +7,8 @@ import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.intake.Replica;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;

@@ -1,6 +1,8 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 
 /** A channel straight to a server, through the codec, that counts what a stream would carry. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.replication.sync.sketch.Symbols;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.sync.Fingerprint;

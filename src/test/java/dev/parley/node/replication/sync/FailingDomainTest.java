@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Host;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

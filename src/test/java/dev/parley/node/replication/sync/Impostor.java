@@ -8,6 +8,8 @@ import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

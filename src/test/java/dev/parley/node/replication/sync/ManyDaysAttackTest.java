@@ -6,6 +6,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.node.Author;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;

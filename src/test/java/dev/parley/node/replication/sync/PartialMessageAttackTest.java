@@ -3,6 +3,7 @@ package dev.parley.node.replication.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Stream;
+import dev.parley.node.replication.sync.wire.SyncCodec;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.List;

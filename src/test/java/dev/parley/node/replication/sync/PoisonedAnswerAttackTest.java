@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.Author;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.replication.sync.sketch.Symbols;
+import dev.parley.node.replication.sync.wire.ShortDigests;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;

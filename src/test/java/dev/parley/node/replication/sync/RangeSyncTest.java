@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.intake.WorkerPool;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.node.store.Records;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

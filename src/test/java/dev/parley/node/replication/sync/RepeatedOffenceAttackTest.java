@@ -7,6 +7,8 @@ import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.node.Author;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
 import io.vertx.core.Future;

@@ -3,6 +3,7 @@ package dev.parley.node.replication.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.SipHash;
+import dev.parley.node.replication.sync.wire.ShortDigests;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ReferenceDigest;

@@ -3,6 +3,7 @@ package dev.parley.node.replication.sync;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.replication.intake.Replica;
 import dev.parley.node.replication.intake.WorkerPool;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import java.util.Random;

@@ -3,6 +3,8 @@ package dev.parley.node.replication.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Stream;
+import dev.parley.node.replication.sync.wire.SyncCodec;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import io.vertx.core.buffer.Buffer;

@@ -3,6 +3,8 @@ package dev.parley.node.replication.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.replication.sync.wire.ShortDigests;
+import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.sync.RangeDigest;

@@ -4,10 +4,10 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage.Resync;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.Arrival;

@@ -6,9 +6,9 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
-import dev.parley.node.bus.EventPage;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.LiveEvents;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;

@@ -2,9 +2,9 @@ package dev.parley.node.store.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.LiveEvents;
-import dev.parley.node.bus.LiveEvents.Delivery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.rows.Tag;
 import dev.parley.protocol.Address;

@@ -5,7 +5,7 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.OwnJvm;
-import dev.parley.node.bus.EventPage.Resync;
+import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.store.DamagedFiles;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.Store;

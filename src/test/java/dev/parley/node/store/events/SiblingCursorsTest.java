@@ -4,9 +4,9 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage.Resync;
-import dev.parley.node.bus.EventQuery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.ArrivalLog;

@@ -1,7 +1,7 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.LiveEvents;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.Arrival;
 import dev.parley.protocol.Address;

@@ -1,11 +1,11 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Event;
-import dev.parley.node.bus.EventPage;
-import dev.parley.node.bus.EventPage.Resync;
-import dev.parley.node.bus.EventQuery;
-import dev.parley.node.bus.LiveEvents;
-import dev.parley.node.bus.LiveEvents.Delivery;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.node.bus.EventPage.Resync;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.RefusedQuery;
