@@ -7,6 +7,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.http.pages.Resources;
+import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
@@ -24,12 +25,14 @@ public final class Parley {
   private static final String VERSION = Resources.text("/version.txt").strip();
 
   private final Vertx vertx;
-  private final NodeVerticle node;
+  private final NodeParts parts;
+  private final Closers closers;
   private final String deployment;
 
-  private Parley(Vertx vertx, NodeVerticle node, String deployment) {
+  private Parley(Vertx vertx, NodeParts parts, Closers closers, String deployment) {
     this.vertx = vertx;
-    this.node = node;
+    this.parts = parts;
+    this.closers = closers;
     this.deployment = deployment;
   }
 
@@ -46,8 +49,19 @@ public final class Parley {
 
   private static Future<Parley> deploy(Vertx vertx, ParleyOptions options) {
     BusCodec.registerAll(vertx.eventBus());
-    NodeVerticle node = new NodeVerticle(options);
-    return vertx.deployVerticle(node).map(deployment -> new Parley(vertx, node, deployment));
+    NodeParts parts = NodeParts.of(vertx, options);
+    Closers closers = new Closers();
+    return vertx
+        .deployVerticle(new NodeVerticle(parts.inStartOrder(), closers))
+        .map(deployment -> new Parley(vertx, parts, closers, deployment))
+        .recover(failure -> Future.failedFuture(stable(failure)));
+  }
+
+  /** An application cannot catch the store's own exception, which is internal. */
+  private static Throwable stable(Throwable failure) {
+    return failure instanceof StoreException
+        ? new CannotStart(failure.getMessage(), failure)
+        : failure;
   }
 
   /** The version of Parley. It isn't read from the manifest, which may be another program's. */
@@ -57,7 +71,7 @@ public final class Parley {
 
   /** The id of this node, which clients sign for. */
   public NodeId peerId() {
-    return node.peerId();
+    return parts.key().node().id();
   }
 
   /** The event bus addresses of the node's verticles. */
@@ -78,17 +92,17 @@ public final class Parley {
    * @throws IllegalStateException if the node lacks the role {@link NodeRole#HTTP}
    */
   public Router router() {
-    return node.router();
+    return parts.http().router();
   }
 
   /** The node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
-    return node.httpPort();
+    return closers.isClosing() ? -1 : parts.http().port();
   }
 
   /** The node's HTTPS port; -1 if it has no domain, and after closing. */
   public int httpsPort() {
-    return node.httpsPort();
+    return closers.isClosing() ? -1 : parts.http().httpsPort();
   }
 
   /**
@@ -96,17 +110,17 @@ public final class Parley {
    * then nobody can open the node's links. The node keeps trying, so the future never fails.
    */
   public Future<Void> certified() {
-    return node.certified();
+    return httpsPort() < 0 ? Future.succeededFuture() : parts.http().certified();
   }
 
   /** Who may use the node. */
   public Access access() {
-    return node.membership().access();
+    return parts.store().membership().access();
   }
 
   /** The id of the node's private network; null unless the node is private. */
   public Hash networkId() {
-    return node.membership().network();
+    return parts.store().membership().network();
   }
 
   /**
@@ -115,7 +129,7 @@ public final class Parley {
    * once one has been used, and at every other node.
    */
   public JoinLink firstLink() {
-    return node.firstLink();
+    return parts.store().firstLink();
   }
 
   /**
@@ -123,18 +137,18 @@ public final class Parley {
    * Null if there already is an operator, at a private node, and in a process without the store.
    */
   public String operatorCode() {
-    return node.operatorCode();
+    return parts.http().operatorCode();
   }
 
   /** Where the servers of the extensions listen, by the name of the role; empty after closing. */
   @Internal
   public Map<String, Extension.Listener> listeners() {
-    return node.listeners();
+    return closers.isClosing() ? Map.of() : parts.extensions().listeners();
   }
 
   /** The addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */
   public List<String> peerAddresses() {
-    return node.reachable().stream().map(Multiaddr::toString).toList();
+    return parts.p2p().reachable().stream().map(Multiaddr::toString).toList();
   }
 
   /**
@@ -145,8 +159,9 @@ public final class Parley {
   public Future<Void> close() {
     // This future has no context, so what is chained to it goes on when the Vert.x is closed.
     Promise<Void> closed = Promise.promise();
-    node.drain()
-        .eventually(node::shutDown)
+    Future<Void> drained = closers.isClosing() ? Future.succeededFuture() : parts.http().drain();
+    drained
+        .eventually(closers::close)
         .eventually(() -> vertx.undeploy(deployment).otherwiseEmpty())
         .onComplete(closed);
     return closed.future();

@@ -13,7 +13,7 @@ import java.time.InstantSource;
  */
 public record ThisNode(Vertx vertx, NodeId id, Path data, InstantSource clock) {
 
-  Addresses addresses() {
+  public Addresses addresses() {
     return Addresses.of(id);
   }
 }
