@@ -174,9 +174,12 @@ final class HttpPart implements NodePart {
     return new CannotStart("cannot listen on " + where + ": " + FailureText.of(failure), failure);
   }
 
+  /** Without a port of its own, the node answers where the application has mounted it. */
   private Void writeUrl() {
     if (options.http().listens()) {
-      UrlFile.write(options.data(), options.http().host(), port());
+      UrlFile.write(options.data(), UrlFile.localUrl(options.http().host(), port()));
+    } else if (options.membership().url() != null) {
+      UrlFile.write(options.data(), options.membership().url().toString());
     }
     return null;
   }

@@ -9,6 +9,7 @@ import dev.parley.node.bus.BusCodec;
 import dev.parley.node.http.pages.Resources;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
@@ -17,6 +18,7 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
 @Stable
@@ -130,6 +132,24 @@ public final class Parley {
    */
   public JoinLink firstLink() {
     return parts.store().firstLink();
+  }
+
+  /**
+   * Makes a user a member of the node's private network, without a link. It changes nothing for
+   * somebody who is in already, or at a node that is not private. Somebody who was removed comes
+   * back.
+   *
+   * <p>The root key signs this. So the future fails with an {@link IllegalStateException} unless
+   * this process has the role store and {@code root.key} is in its data directory.
+   */
+  public Future<Void> admit(Address user) {
+    Objects.requireNonNull(user, "user");
+    if (closers.isClosing()) {
+      return Future.failedFuture(new IllegalStateException("the node is closed"));
+    }
+    // The caller's handlers must run on its own context, not on the node's.
+    return Future.fromCompletionStage(
+        parts.store().admit(user).toCompletionStage(), vertx.getOrCreateContext());
   }
 
   /**

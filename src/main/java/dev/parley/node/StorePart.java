@@ -15,6 +15,7 @@ import dev.parley.node.network.MembershipVerticle;
 import dev.parley.node.network.NodeMembership;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.purge.UndoFiles;
+import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -67,6 +68,16 @@ final class StorePart implements NodePart {
 
   Future<Void> renewFirstLink(URI url) {
     return founder == null ? Future.succeededFuture() : founder.renewFirstLink(url);
+  }
+
+  Future<Void> admit(Address user) {
+    if (!membership.isPrivate()) {
+      return Future.succeededFuture();
+    }
+    return founder == null
+        ? Future.failedFuture(
+            new IllegalStateException("only the process with the role store can admit a user"))
+        : founder.admit(user);
   }
 
   private Future<?> deploy(Closers closers) {

@@ -8,6 +8,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Committed;
 import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedRecord;
@@ -112,6 +113,11 @@ public final class Parley {
   /** The link that makes the first admin of a new private network; null once one has been used. */
   public JoinLink firstLink() {
     return delegate.firstLink();
+  }
+
+  /** Makes a user a member of the node's private network, without a link. */
+  public Completable admit(Address user) {
+    return completable(() -> delegate.admit(user));
   }
 
   /** The one-time code that makes a user the operator; null if there is an operator. */
