@@ -42,12 +42,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node starts on a data directory of each format that there has been, and has all its data. */
+/** A node starts on a data directory of each format that it supports, and has all its data. */
 @ExtendWith(VertxExtension.class)
 class OldDirectoriesTest {
 
-  private static final int FIRST_FORMAT = 8;
-  private static final int FIRST_WITH_FILES = 9;
+  private static final int FIRST_FORMAT = 9;
   private static final int FIRST_WITH_DIRECTIVES = 10;
 
   @TempDir Path data;
@@ -76,9 +75,7 @@ class OldDirectoriesTest {
       assertThat(node.peerId()).hasToString(value(sample, "node"));
       assertNetwork(format >= FIRST_WITH_DIRECTIVES ? 4 : 3);
       assertChats();
-      if (format >= FIRST_WITH_FILES) {
-        assertFiles();
-      }
+      assertFiles();
       if (format >= FIRST_WITH_DIRECTIVES) {
         assertDirectives();
       }

@@ -61,9 +61,7 @@ final class SampleDirectory {
   static final Bytes BENS_IDENTITY = Bytes.of(new byte[] {1, 2, 3});
   static final NetworkSettings SETTINGS = new NetworkSettings(90, 30, 5_000_000, 1_000_000);
 
-  /** Since format 9. */
   static final SampleFile FILE = SampleFile.of(ADA.address(), 1_040, 1);
-
   static final SampleFile WITHDRAWN = SampleFile.of(ADA.address(), 1_040, 2);
 
   private SampleDirectory() {}

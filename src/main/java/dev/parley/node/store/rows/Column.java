@@ -51,8 +51,7 @@ public enum Column implements Family {
       new DatabaseLayout(
           10,
           List.of(values()),
-          List.of(
-              ToFormat9.MIGRATION, new Migration(9, "add the index of directives", rows -> {})));
+          List.of(new Migration(9, "add the index of directives", rows -> {})));
 
   private final int prefixLength;
 

@@ -102,8 +102,8 @@ class DatabaseTest {
   @Test
   void an_older_format_with_fewer_column_families_is_not_reported_as_damage() {
     List<Column> older = List.of(Column.values()).subList(0, Column.DIGESTS.ordinal());
-    Database.open(StoreOptions.at(directory), new DatabaseLayout(6, older)).close();
-    assertRefused(directory, "has format 6, and this version uses format 10. It is too old");
+    Database.open(StoreOptions.at(directory), new DatabaseLayout(8, older)).close();
+    assertRefused(directory, "has format 8, and this version uses format 10. It is too old");
   }
 
   @Test
