@@ -79,7 +79,7 @@ class OptionsTest {
 
   private static void collect(Record record, Map<Class<?>, Record> found) {
     found.putIfAbsent(record.getClass(), record);
-    for (Object value : components(record).values()) {
+    for (Object value : Copy.components(record).values()) {
       if (value instanceof Record inner && !withers(inner.getClass()).isEmpty()) {
         collect(inner, found);
       }
@@ -90,7 +90,7 @@ class OptionsTest {
   @MethodSource("options")
   void a_with_method_changes_only_its_own_option(Record record) throws Exception {
     for (Method wither : withers(record.getClass())) {
-      Map<String, Object> expected = components(record);
+      Map<String, Object> expected = Copy.components(record);
       List<Object> arguments = new ArrayList<>();
       for (Parameter parameter : wither.getParameters()) {
         Object value = other(expected.get(parameter.getName()));
@@ -100,7 +100,7 @@ class OptionsTest {
 
       Record changed = (Record) wither.invoke(record, arguments.toArray());
 
-      assertThat(components(changed)).as(wither.toString()).isEqualTo(expected);
+      assertThat(Copy.components(changed)).as(wither.toString()).isEqualTo(expected);
     }
   }
 
@@ -144,18 +144,6 @@ class OptionsTest {
                 Stream.of(method.getParameters())
                     .allMatch(one -> one.getType() == components.get(one.getName())))
         .toList();
-  }
-
-  private static Map<String, Object> components(Record record) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
-      try {
-        values.put(component.getName(), component.getAccessor().invoke(record));
-      } catch (ReflectiveOperationException e) {
-        throw new AssertionError(e);
-      }
-    }
-    return values;
   }
 
   /** Another value that the constructors accept; the same one where that takes knowledge. */

@@ -215,48 +215,12 @@ public record NetworkOptions(
     return with(copy -> copy.listen = listen);
   }
 
-  public NetworkOptions withAnnounce(List<Multiaddr> announce) {
-    return with(copy -> copy.announce = announce);
-  }
-
-  public NetworkOptions withWebSocket(WebSocketMode webSocket) {
-    return with(copy -> copy.webSocket = webSocket);
-  }
-
-  public NetworkOptions withBootstrap(List<Multiaddr> bootstrap) {
-    return with(copy -> copy.bootstrap = bootstrap);
-  }
-
-  public NetworkOptions withKademlia(boolean kademlia) {
-    return with(copy -> copy.kademlia = kademlia);
-  }
-
-  public NetworkOptions withMdns(boolean mdns) {
-    return with(copy -> copy.mdns = mdns);
-  }
-
   public NetworkOptions withRememberPeers(boolean rememberPeers) {
     return with(copy -> copy.rememberPeers = rememberPeers);
   }
 
-  public NetworkOptions withShareLocalAddresses(boolean shareLocalAddresses) {
-    return with(copy -> copy.shareLocalAddresses = shareLocalAddresses);
-  }
-
-  public NetworkOptions withLimits(ConnectionLimits limits) {
-    return with(copy -> copy.limits = limits);
-  }
-
   public NetworkOptions withRules(ConnectionRules rules) {
     return with(copy -> copy.rules = rules);
-  }
-
-  public NetworkOptions withSyncInterval(Duration syncInterval) {
-    return with(copy -> copy.syncInterval = syncInterval);
-  }
-
-  public NetworkOptions withPeerKibPerSecond(int peerKibPerSecond) {
-    return with(copy -> copy.peerKibPerSecond = peerKibPerSecond);
   }
 
   private NetworkOptions with(Consumer<Copy> change) {

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.Copy;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
@@ -135,7 +136,8 @@ record LargeStore(Path data, long records, int firstDay) {
 
   /** The same with more memory than a node has, which only makes filling faster. */
   private static InlineStore openForFilling(Path data) {
-    StoreOptions options = options(data).withCacheBytes(1L << 30).withWriteBufferBytes(256L << 20);
+    StoreOptions options =
+        Copy.with(options(data), "cacheBytes", 1L << 30, "writeBufferBytes", 256L << 20);
     return Store.open(options, InstantSource.system()).inline();
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import dev.parley.Copy;
 import dev.parley.cli.shell.Logging;
 import dev.parley.node.Flood;
 import dev.parley.node.NodeConfig;
@@ -130,6 +131,7 @@ final class SteeredNode {
     }
     PushNetwork local =
         new PushNetwork(InetAddress::getAllByName, address -> true, Integer.parseInt(port), null);
-    return options.withHttp(options.http().withPush(options.http().push().withNetwork(local)));
+    return options.withHttp(
+        options.http().withPush(Copy.with(options.http().push(), "network", local)));
   }
 }

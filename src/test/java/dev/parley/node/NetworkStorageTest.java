@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Copy;
 import dev.parley.client.ApiException;
 import dev.parley.client.Author;
 import dev.parley.client.Draft;
@@ -112,7 +113,8 @@ class NetworkStorageTest {
 
     Parley full =
         network.start(
-            "second", options -> options.withStore(options.store().withMinFreeDiskBytes(1L << 60)));
+            "second",
+            options -> options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
     await().until(() -> standing(full, missed) == Standing.FORMER);
 
     await(NetworkClient.of(network.client(full, network.root())).remove(later));

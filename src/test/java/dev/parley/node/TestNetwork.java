@@ -3,6 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -107,9 +108,10 @@ public final class TestNetwork implements AutoCloseable {
     return ParleyOptions.at(data)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
-            NetworkOptions.DEFAULT
-                .withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")))
-                .withSyncInterval(Duration.ofMillis(200)));
+            Copy.with(
+                NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))),
+                "syncInterval",
+                Duration.ofMillis(200)));
   }
 
   public static URI url(Parley node) {
@@ -146,7 +148,8 @@ public final class TestNetwork implements AutoCloseable {
               .toList();
       return start(
           name,
-          options -> change.apply(options.withNetwork(options.network().withBootstrap(peers))));
+          options ->
+              change.apply(options.withNetwork(Copy.with(options.network(), "bootstrap", peers))));
     }
     JoinLink link = link(Terms.NONE.with(Term.USES, 1).with(Term.FOR_NODES));
     return start(name, options -> change.apply(options.withJoinLink(link)));

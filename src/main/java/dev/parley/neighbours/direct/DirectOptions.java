@@ -67,10 +67,6 @@ public record DirectOptions(
     return new DirectOptions(identity, Optional.of(files), deadlines, limits);
   }
 
-  public DirectOptions withDeadlines(Deadlines deadlines) {
-    return new DirectOptions(identity, downloads, deadlines, limits);
-  }
-
   public DirectOptions withLimits(Limits limits) {
     return new DirectOptions(identity, downloads, deadlines, limits);
   }

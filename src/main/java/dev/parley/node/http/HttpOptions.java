@@ -149,36 +149,12 @@ public record HttpOptions(
     return with(copy -> copy.limits = limits);
   }
 
-  public HttpOptions withStreams(StreamLimits streams) {
-    return with(copy -> copy.streams = streams);
-  }
-
   public HttpOptions withRates(RateLimit perAddress, RateLimit perIp) {
     return with(
         copy -> {
           copy.perAddress = perAddress;
           copy.perIp = perIp;
         });
-  }
-
-  public HttpOptions withIpBytesPerDay(long ipBytesPerDay) {
-    return with(copy -> copy.ipBytesPerDay = ipBytesPerDay);
-  }
-
-  public HttpOptions withTrustForwardedFor(boolean trustForwardedFor) {
-    return with(copy -> copy.trustForwardedFor = trustForwardedFor);
-  }
-
-  public HttpOptions withCorsOrigins(List<String> corsOrigins) {
-    return with(copy -> copy.corsOrigins = corsOrigins);
-  }
-
-  public HttpOptions withOtherNodes(List<OtherNode> otherNodes) {
-    return with(copy -> copy.otherNodes = otherNodes);
-  }
-
-  public HttpOptions withShowPeers(boolean showPeers) {
-    return with(copy -> copy.showPeers = showPeers);
   }
 
   public HttpOptions withPush(PushOptions push) {
@@ -191,10 +167,6 @@ public record HttpOptions(
 
   public HttpOptions withHttps(HttpsOptions https) {
     return with(copy -> copy.https = https);
-  }
-
-  public HttpOptions withPool(PoolOptions pool) {
-    return with(copy -> copy.pool = pool);
   }
 
   private static void checkPort(int port) {

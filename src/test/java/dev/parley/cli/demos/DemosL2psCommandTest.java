@@ -3,6 +3,7 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
 import dev.parley.crypto.HexSecretFile;
@@ -36,9 +37,11 @@ class DemosL2psCommandTest {
   @BeforeAll
   static void start(Vertx vertx) throws IOException {
     L2psServerOptions l2ps =
-        L2psServerOptions.DEFAULT
-            .withSockets(new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT))
-            .withNetworks(List.of(new L2psServerOptions.Network("net", Set.of())));
+        Copy.with(
+            L2psServerOptions.DEFAULT.withSockets(
+                new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT)),
+            "networks",
+            List.of(new L2psServerOptions.Network("net", Set.of())));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of())

@@ -3,6 +3,7 @@ package dev.parley.cli.demos;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.cli.JarTalker;
 import dev.parley.cli.Shell;
@@ -83,9 +84,10 @@ class DemosMailIT {
   private Parley node() {
     SocketOptions sockets = new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT);
     L2psServerOptions l2ps =
-        L2psServerOptions.DEFAULT
-            .withSockets(sockets)
-            .withNetworks(List.of(new L2psServerOptions.Network("net", Set.of())));
+        Copy.with(
+            L2psServerOptions.DEFAULT.withSockets(sockets),
+            "networks",
+            List.of(new L2psServerOptions.Network("net", Set.of())));
     ParleyOptions options =
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of())

@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Link;
@@ -27,7 +28,9 @@ class HalfOpenAttackTest {
   private final SimHosts hosts = new SimHosts(9);
   private final Host victim =
       hosts.host(
-          1, options -> options.withLimits(ConnectionLimits.DEFAULT.withPendingInbound(PLACES)));
+          1,
+          options ->
+              options.withLimits(Copy.with(ConnectionLimits.DEFAULT, "pendingInbound", PLACES)));
 
   @Test
   void one_silent_machine_keeps_nobody_out() {

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ class LookupTest {
     swarm.dead.addAll(swarm.peers);
     swarm.dead.removeAll(alive);
     KademliaOptions hasty =
-        KademliaOptions.DEFAULT.withLookups(new LookupLimits(3, 10_000, 5_000, 120));
+        Copy.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 5_000, 120));
 
     List<PeerId> found = swarm.run(swarm.lookup(name, hasty), known);
 
@@ -121,7 +122,7 @@ class LookupTest {
     Swarm swarm = new Swarm(12, 300);
     byte[] name = Peers.random(swarm.random).bytes();
     KademliaOptions thrifty =
-        KademliaOptions.DEFAULT.withLookups(new LookupLimits(3, 10_000, 60_000, 7));
+        Copy.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 60_000, 7));
 
     List<PeerId> found =
         swarm.run(

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.kad.RoutingTable.Place;
@@ -23,7 +24,8 @@ class RoutingTableTest {
   private final RoutingTable table = table(self);
 
   private static RoutingTable table(KademliaKey self) {
-    return new RoutingTable(self, K, IpLimits.DEFAULT.withLimits(2, 5, 5));
+    return new RoutingTable(
+        self, K, Copy.with(IpLimits.DEFAULT, "perBucket", 2, "perTable", 5, "perLookup", 5));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.sim;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Link;
@@ -131,7 +132,11 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
     }
 
     private YamuxSession session(Link link, boolean initiator) {
-      return new YamuxSession(link, initiator, loop, YamuxOptions.DEFAULT.withPing(0, 0));
+      return new YamuxSession(
+          link,
+          initiator,
+          loop,
+          Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0));
     }
   }
 }

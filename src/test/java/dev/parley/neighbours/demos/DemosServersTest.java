@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
@@ -128,9 +129,10 @@ class DemosServersTest {
   @Test
   void both_servers_share_one_mail_store() {
     L2psServerOptions l2ps =
-        L2psServerOptions.DEFAULT
-            .withSockets(ANY_PORT)
-            .withNetworks(List.of(new Network("one", Set.of())));
+        Copy.with(
+            L2psServerOptions.DEFAULT.withSockets(ANY_PORT),
+            "networks",
+            List.of(new Network("one", Set.of())));
     ParleyOptions options =
         options("a", Set.of()).withExtensions(List.of(SIGNALING.withL2ps(l2ps)));
     Parley node = await(Parley.create(vertx, options));

@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
@@ -68,15 +69,24 @@ class DemosSettingsTest {
 
   private static SignalingServerOptions everySignalingSetting() {
     SocketLimits limits =
-        SocketLimits.DEFAULT
-            .withMessageBytes(33 << 10)
-            .withSockets(34, 35)
-            .withBytes(36 << 10, 37 << 10, 37 << 10)
-            .withRates(38, 39)
-            .withTimes(
-                Duration.ofSeconds(40),
-                SocketLimits.DEFAULT.pongTimeout(),
-                SocketLimits.DEFAULT.arrival());
+        Copy.with(
+            SocketLimits.DEFAULT.withMessageBytes(33 << 10).withSockets(34, 35),
+            "arrivingBytes",
+            36 << 10,
+            "unsentBytes",
+            37 << 10,
+            "unsentPerSocket",
+            37 << 10,
+            "socketRate",
+            38,
+            "ipRate",
+            39,
+            "silence",
+            Duration.ofSeconds(40),
+            "pongTimeout",
+            SocketLimits.DEFAULT.pongTimeout(),
+            "arrival",
+            SocketLimits.DEFAULT.arrival());
     return new SignalingServerOptions(
         new SocketOptions("::1", 30, true, limits),
         SignalingServerOptions.RegisterMode.STRICT,
@@ -97,7 +107,10 @@ class DemosSettingsTest {
             DemosServerOptions.NONE
                 .withSignaling(SignalingServerOptions.DEFAULT)
                 .withL2ps(
-                    L2psServerOptions.DEFAULT.withNetworks(List.of(new Network("one", Set.of())))));
+                    Copy.with(
+                        L2psServerOptions.DEFAULT,
+                        "networks",
+                        List.of(new Network("one", Set.of())))));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.parley.neighbours.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.direct.DirectEvent.Damaged;
 import dev.parley.neighbours.direct.DirectOptions.Deadlines;
 import dev.parley.neighbours.direct.Meeting.Side;
@@ -18,7 +19,7 @@ class FalseLengthAttackTest {
   void a_frame_that_is_announced_and_never_completed_ends_the_session() throws Exception {
     Deadlines brief =
         new Deadlines(Duration.ofSeconds(10), Duration.ofMillis(200), Duration.ofSeconds(90));
-    try (Meeting meeting = new Meeting(DirectOptions.DEFAULT.withDeadlines(brief));
+    try (Meeting meeting = new Meeting(Copy.with(DirectOptions.DEFAULT, "deadlines", brief));
         RawPeer attacker = meeting.peer()) {
       Side side = meeting.side();
       attacker.write(new byte[] {(byte) 0xff, (byte) 0xff, 1, 2, 3});

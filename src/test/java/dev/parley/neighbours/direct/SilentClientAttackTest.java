@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.direct.DirectOptions.Deadlines;
 import dev.parley.neighbours.direct.DirectOptions.Limits;
 import dev.parley.neighbours.direct.Meeting.Side;
@@ -23,7 +24,9 @@ import org.junit.jupiter.api.Test;
 class SilentClientAttackTest {
 
   private static final DirectOptions IMPATIENT =
-      DirectOptions.DEFAULT.withDeadlines(
+      Copy.with(
+          DirectOptions.DEFAULT,
+          "deadlines",
           new Deadlines(Duration.ofMillis(200), Duration.ofSeconds(60), Duration.ofSeconds(90)));
 
   private static void assertTurnedAway(RawPeer peer) throws IOException {

@@ -3,6 +3,7 @@ package dev.parley.node.certificates;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.HttpsOptions;
@@ -62,7 +63,8 @@ class AcmeSourceTest {
             .actualPort();
     Path root = Files.writeString(directory.resolve("root.pem"), own.certificate());
     URI url = URI.create("https://127.0.0.1:" + port + "/dir");
-    options = HttpsOptions.OFF.withDomain(NAME).withAuthority(url, root, "");
+    options =
+        Copy.with(HttpsOptions.OFF.withDomain(NAME), "acmeUrl", url, "acmeRoot", root, "email", "");
   }
 
   @AfterEach
@@ -140,7 +142,7 @@ class AcmeSourceTest {
 
   @Test
   void an_authority_that_is_not_trusted_gets_no_request() throws Exception {
-    options = options.withAuthority(options.acmeUrl(), null, "");
+    options = Copy.with(options, "acmeUrl", options.acmeUrl(), "acmeRoot", null, "email", "");
 
     assertThat(failure()).contains("does not trust its certificate", "https.acme_root");
     assertThat(requests).isEmpty();
@@ -196,7 +198,15 @@ class AcmeSourceTest {
   @Test
   void the_certificate_of_another_authority_is_served_until_it_is_replaced() throws Exception {
     startWithCertificate();
-    options = options.withAuthority(options.acmeUrl().resolve("/other"), options.acmeRoot(), "");
+    options =
+        Copy.with(
+            options,
+            "acmeUrl",
+            options.acmeUrl().resolve("/other"),
+            "acmeRoot",
+            options.acmeRoot(),
+            "email",
+            "");
     start();
 
     assertThat(triesToRenewAfter(Duration.ZERO)).isTrue();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.parley.Copy;
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
@@ -39,9 +40,12 @@ class OwnFilesTest {
   @BeforeEach
   void create() {
     HttpsOptions options =
-        HttpsOptions.OFF
-            .withDomain(NAME)
-            .withFiles(directory.resolve("chain.pem"), directory.resolve("key.pem"));
+        Copy.with(
+            HttpsOptions.OFF.withDomain(NAME),
+            "certificate",
+            directory.resolve("chain.pem"),
+            "key",
+            directory.resolve("key.pem"));
     files = new OwnFiles(options, served, clock);
   }
 

@@ -6,6 +6,7 @@ import static dev.parley.node.http.FakeNetwork.peer;
 import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.TestUser.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -18,7 +19,8 @@ class ForeignPageAttackTest {
 
   @AutoClose
   private final TestNode node =
-      TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics().withCorsOrigins(List.of("*")));
+      TestNode.with(
+          new FaultyStore(), Copy.with(TestNode.optionsWithMetrics(), "corsOrigins", List.of("*")));
 
   @Test
   void pages_of_other_origins_do_not_read_metrics() {

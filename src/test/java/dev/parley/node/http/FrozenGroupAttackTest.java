@@ -3,6 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
@@ -178,7 +179,7 @@ class FrozenGroupAttackTest {
   }
 
   private TestNode start(int maxOps) {
-    StoreOptions store = StoreOptions.at(directory).withMaxReplayBytes(maxOps * 1_800L);
+    StoreOptions store = Copy.with(StoreOptions.at(directory), "maxReplayBytes", maxOps * 1_800L);
     return TestNode.withStore(
         store,
         TestNode.optionsWithMetrics(),

@@ -3,6 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.server.HttpLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,8 @@ class IdleConnectionsAttackTest {
 
   @Test
   void all_connections_of_a_trusted_proxy_are_kept() {
-    try (TestNode node = TestNode.with(store, atMost(1_000, 20).withTrustForwardedFor(true))) {
+    try (TestNode node =
+        TestNode.with(store, Copy.with(atMost(1_000, 20), "trustForwardedFor", true))) {
       open(node, 100);
 
       assertThat(open)

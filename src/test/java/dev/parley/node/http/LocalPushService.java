@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.Copy;
 import dev.parley.crypto.SelfSigned;
 import dev.parley.node.http.push.PushNetwork;
 import dev.parley.node.http.push.PushOptions;
@@ -72,11 +73,14 @@ final class LocalPushService implements AutoCloseable {
 
   /** Options with which a node reaches it, and does not wait. */
   PushOptions options(Path directory) {
-    return PushOptions.DEFAULT
-        .withDirectory(directory)
-        .withServices(List.of(HOST), "mailto:operator@example.org")
-        .withDelay(Duration.ofMillis(50))
-        .withNetwork(network());
+    return Copy.with(
+        PushOptions.DEFAULT
+            .withDirectory(directory)
+            .withServices(List.of(HOST), "mailto:operator@example.org"),
+        "delay",
+        Duration.ofMillis(50),
+        "network",
+        network());
   }
 
   PushNetwork network() {

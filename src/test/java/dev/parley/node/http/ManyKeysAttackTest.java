@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.base.DiskSpace;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Submission.Source;
@@ -167,7 +168,9 @@ class ManyKeysAttackTest {
   @Test
   void a_low_disk_refuses_large_messages_and_health_says_so() {
     long free = DiskSpace.free(directory).orElseThrow();
-    start(Access.OPEN, StoreOptions.at(directory.resolve("db")).withMinFreeDiskBytes(free / 3 * 2));
+    start(
+        Access.OPEN,
+        Copy.with(StoreOptions.at(directory.resolve("db")), "minFreeDiskBytes", free / 3 * 2));
     Reply refused = operator.send(SigningKey.random().address(), LARGE);
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.code()).isEqualTo("disk_low");
@@ -186,7 +189,7 @@ class ManyKeysAttackTest {
     node =
         TestNode.withStore(
             store,
-            TestNode.options().withAccess(access).withIpBytesPerDay(200_000),
+            Copy.with(TestNode.options().withAccess(access), "ipBytesPerDay", 200_000),
             new OperatorOptions(List.of(operatorKey.address()), null, null, null)
                 .withBlockedFile(directory.resolve("blocked")));
     operator = new TestUser(node, operatorKey);

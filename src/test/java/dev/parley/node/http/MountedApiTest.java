@@ -3,6 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -288,9 +289,15 @@ class MountedApiTest {
   void an_unread_http2_stream_is_reset_and_the_connection_goes_on() {
     node.close();
     StreamLimits impatient =
-        StreamLimits.defaults().withTimes(Duration.ofMillis(500), Duration.ofMillis(500));
+        Copy.with(
+            StreamLimits.defaults(),
+            "heartbeat",
+            Duration.ofMillis(500),
+            "stall",
+            Duration.ofMillis(500));
     node =
-        TestNode.with(new FaultyStore(), TestNode.options().withoutPort().withStreams(impatient));
+        TestNode.with(
+            new FaultyStore(), Copy.with(TestNode.options().withoutPort(), "streams", impatient));
     vertx = node.vertx();
     bob = new TestUser(node);
     Message large =

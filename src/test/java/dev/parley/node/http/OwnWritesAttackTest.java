@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.network.MeshQuery;
@@ -52,7 +53,8 @@ class OwnWritesAttackTest {
   static void start(@TempDir Path directory) {
     List<OtherNode> others = List.of(new OtherNode("https://chat.example", SIBLING));
     node =
-        TestNode.withStore(directory, TestNode.options().withInstances(1).withOtherNodes(others));
+        TestNode.withStore(
+            directory, Copy.with(TestNode.options().withInstances(1), "otherNodes", others));
     network = node.network();
   }
 

@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.Copy;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -27,7 +28,8 @@ final class PoolNodes {
   private PoolNodes() {}
 
   static UnaryOperator<ParleyOptions> inPool(Duration drain, String secret) {
-    return options -> options.withHttp(options.http().withPool(new PoolOptions(drain, secret)));
+    return options ->
+        options.withHttp(Copy.with(options.http(), "pool", new PoolOptions(drain, secret)));
   }
 
   static Reply get(Parley node, String path) {

@@ -7,6 +7,7 @@ import static dev.parley.node.http.PoolNodes.ready;
 import static dev.parley.node.http.PoolNodes.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
@@ -100,7 +101,7 @@ class PoolTest {
   }
 
   private ParleyOptions settings(ParleyOptions options) {
-    HttpOptions http = options.http().withPush(service.options(null).withDelay(DELAY));
+    HttpOptions http = options.http().withPush(Copy.with(service.options(null), "delay", DELAY));
     return inPool(Duration.ZERO, SECRET).apply(options.withHttp(http));
   }
 

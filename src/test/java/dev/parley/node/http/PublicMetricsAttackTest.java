@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.TestUser.Reply;
@@ -55,7 +56,7 @@ class PublicMetricsAttackTest {
   @Test
   void a_listener_on_loopback_refuses_dns_rebinding_also_if_the_api_is_behind_a_proxy()
       throws IOException {
-    HttpOptions options = TestNode.optionsWithMetrics().withTrustForwardedFor(true);
+    HttpOptions options = Copy.with(TestNode.optionsWithMetrics(), "trustForwardedFor", true);
     try (TestNode node = TestNode.with(new FaultyStore(), options);
         Socket socket = new Socket("127.0.0.1", node.operationsPort())) {
       String request = "GET /metrics HTTP/1.0\r\nHost: evil.example\r\n\r\n";

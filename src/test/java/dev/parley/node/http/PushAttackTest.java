@@ -3,6 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.push.PublicAddress;
 import dev.parley.node.http.push.PushNetwork;
@@ -72,10 +73,10 @@ class PushAttackTest {
     PushNetwork real = service.network();
     InetAddress[] rebound = {InetAddress.getByName("9.9.9.9"), InetAddress.getByName("127.0.0.1")};
     open(
-        service
-            .options(directory)
-            .withNetwork(
-                new PushNetwork(host -> rebound, PublicAddress::test, real.port(), real.trust())));
+        Copy.with(
+            service.options(directory),
+            "network",
+            new PushNetwork(host -> rebound, PublicAddress::test, real.port(), real.trust())));
     TestUser attacker = new TestUser(node);
     TestUser helper = new TestUser(node);
     Notified.subscribe(attacker, Notified.ENDPOINT + "/x");

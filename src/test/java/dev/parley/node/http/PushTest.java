@@ -3,6 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.LocalPushService.Notification;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.push.PushOptions;
@@ -92,7 +93,7 @@ class PushTest {
   @Test
   void a_user_with_the_page_open_is_not_notified_before_the_delay() {
     node.close();
-    open(service.options(directory).withDelay(Duration.ofHours(1)));
+    open(Copy.with(service.options(directory), "delay", Duration.ofHours(1)));
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     try (TestStream open = TestStream.open(alice.user(), null)) {
@@ -112,7 +113,7 @@ class PushTest {
   @Test
   void after_the_delay_only_what_is_still_unread_notifies() {
     node.close();
-    open(service.options(directory).withDelay(Duration.ofSeconds(3)));
+    open(Copy.with(service.options(directory), "delay", Duration.ofSeconds(3)));
     Notified reader = Notified.at(service, node, "/reader");
     Notified absent = Notified.at(service, node, "/absent");
     Notified marker = Notified.at(service, node, "/marker");

@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Access;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class RebindingAttackTest {
 
   @AutoClose
   private static final TestNode proxied =
-      TestNode.with(new FaultyStore(), TestNode.options().withTrustForwardedFor(true));
+      TestNode.with(new FaultyStore(), Copy.with(TestNode.options(), "trustForwardedFor", true));
 
   @Test
   void a_rebound_host_name_is_refused() {

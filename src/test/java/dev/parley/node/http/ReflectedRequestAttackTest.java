@@ -2,6 +2,7 @@ package dev.parley.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +17,7 @@ class ReflectedRequestAttackTest {
 
   @AutoClose
   private static final TestNode proxied =
-      TestNode.with(new FaultyStore(), TestNode.options().withTrustForwardedFor(true));
+      TestNode.with(new FaultyStore(), Copy.with(TestNode.options(), "trustForwardedFor", true));
 
   @ParameterizedTest
   @ValueSource(strings = {"/docs", "/docs/run/network", "/docs-search.js", "/api", "/docs/a/b"})

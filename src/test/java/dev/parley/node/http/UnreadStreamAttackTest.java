@@ -3,6 +3,7 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.events.StreamLimits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.Address;
@@ -26,10 +27,13 @@ class UnreadStreamAttackTest {
   private static TestNode node(Duration stall, long memory) {
     return TestNode.with(
         new FaultyStore(),
-        TestNode.options()
-            .withInstances(1)
-            .withLimits(HttpLimits.defaults().withMemoryBytes(memory))
-            .withStreams(StreamLimits.defaults().withTimes(Duration.ofMillis(500), stall)));
+        Copy.with(
+            TestNode.options()
+                .withInstances(1)
+                .withLimits(HttpLimits.defaults().withMemoryBytes(memory)),
+            "streams",
+            Copy.with(
+                StreamLimits.defaults(), "heartbeat", Duration.ofMillis(500), "stall", stall)));
   }
 
   private Message[] messages(int count, int textBytes) {

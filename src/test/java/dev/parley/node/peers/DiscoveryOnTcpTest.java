@@ -3,6 +3,7 @@ package dev.parley.node.peers;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.KeyType;
@@ -133,7 +134,8 @@ class DiscoveryOnTcpTest {
                       connected.tryComplete(connection);
                     }
                   });
-              return Discovery.start(second, LOCAL.withBootstrap(List.of(entry)), data, vertx);
+              return Discovery.start(
+                  second, Copy.with(LOCAL, "bootstrap", List.of(entry)), data, vertx);
             });
 
     await(connected.future());

@@ -2,6 +2,7 @@ package dev.parley.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
@@ -40,7 +41,9 @@ class DiscoveryTest {
   }
 
   private NetworkOptions throughTheFirst(Cluster.Node node) {
-    return NetworkOptions.DEFAULT.withBootstrap(
+    return Copy.with(
+        NetworkOptions.DEFAULT,
+        "bootstrap",
         node.index() == 0 ? List.of() : List.of(cluster.node(0).address()));
   }
 
@@ -136,7 +139,7 @@ class DiscoveryTest {
   @Test
   void a_node_that_its_bootstrap_peer_refuses_warns_and_that_peer_logs_it_once() {
     start(1, options -> options);
-    ConnectionRules onlyItself = ConnectionRules.NONE.withAllowedPeers(List.of(peer(0)));
+    ConnectionRules onlyItself = Copy.with(ConnectionRules.NONE, "allowedPeers", List.of(peer(0)));
     List<String> lines = new ArrayList<>();
     cluster.host(0).rules(onlyItself);
     cluster
@@ -158,7 +161,8 @@ class DiscoveryTest {
     start(1, options -> options);
     cluster.onStart(
         node -> {
-          ConnectionRules rules = ConnectionRules.NONE.withAllowedPeers(List.of(node.peerId()));
+          ConnectionRules rules =
+              Copy.with(ConnectionRules.NONE, "allowedPeers", List.of(node.peerId()));
           node.host().rules(rules);
           discover(node, throughTheFirst(node).withRules(rules));
         });
@@ -190,7 +194,7 @@ class DiscoveryTest {
 
   @Test
   void a_bootstrap_peer_that_is_down_is_dialled_less_and_less_often() {
-    start(2, options -> options.withKademlia(false).withRememberPeers(false));
+    start(2, options -> Copy.with(options, "kademlia", false).withRememberPeers(false));
     cluster.crash(cluster.node(0));
     cluster.run(10 * MINUTE);
     long failed = cluster.host(1).stats().dialsFailed();
@@ -202,8 +206,9 @@ class DiscoveryTest {
   @Test
   void nodes_of_a_local_network_find_each_other_if_enabled() {
     cluster.withAddresses(index -> "192.168.1." + (2 + index));
-    start(3, options -> options.withBootstrap(List.of()).withKademlia(false).withMdns(true));
-    start(1, options -> options.withBootstrap(List.of()).withKademlia(false));
+    start(
+        3, options -> Copy.with(options, "bootstrap", List.of(), "kademlia", false, "mdns", true));
+    start(1, options -> Copy.with(options, "bootstrap", List.of(), "kademlia", false));
     cluster.run(MINUTE);
 
     assertThat(stats(0).connected()).isEqualTo(2);
@@ -212,7 +217,7 @@ class DiscoveryTest {
 
   @Test
   void a_full_bootstrap_peer_is_rarely_dialled_by_nodes_with_other_peers() {
-    start(2, options -> options.withKademlia(false).withRememberPeers(false));
+    start(2, options -> Copy.with(options, "kademlia", false).withRememberPeers(false));
     cluster.onStart(other -> {}).start(ConnectionSummary.ENOUGH);
     for (int i = 2; i < cluster.size(); i++) {
       cluster.connect(cluster.node(1), cluster.node(i));
@@ -229,7 +234,7 @@ class DiscoveryTest {
 
   @Test
   void without_kademlia_only_bootstrap_peers_are_known() {
-    start(5, options -> options.withKademlia(false));
+    start(5, options -> Copy.with(options, "kademlia", false));
     cluster.run(10 * MINUTE);
 
     assertThat(stats(0))
@@ -266,7 +271,7 @@ class DiscoveryTest {
 
   @Test
   void the_node_itself_among_the_bootstrap_peers_is_left_out() {
-    start(1, options -> options.withBootstrap(List.of(cluster.node(0).address())));
+    start(1, options -> Copy.with(options, "bootstrap", List.of(cluster.node(0).address())));
     cluster.run(10 * MINUTE);
 
     assertThat(stats(0).bootstrapPeers()).isZero();
@@ -282,9 +287,10 @@ class DiscoveryTest {
     cluster.run(MINUTE);
     discover(
         cluster.node(1),
-        NetworkOptions.DEFAULT
-            .withRememberPeers(false)
-            .withBootstrap(List.of(dead, cluster.node(0).address())));
+        Copy.with(
+            NetworkOptions.DEFAULT.withRememberPeers(false),
+            "bootstrap",
+            List.of(dead, cluster.node(0).address())));
 
     cluster.until("it is reached", MINUTE, () -> stats(1).bootstrapConnected() == 1);
     assertThat(stats(1).bootstrapPeers()).isEqualTo(1);
@@ -346,7 +352,7 @@ class DiscoveryTest {
   void a_node_that_announces_itself_is_a_server() {
     Multiaddr announced = Multiaddr.parse("/dns4/node.example/tcp/4001");
     cluster.withAddresses(index -> index == 1 ? "192.168.1.2" : "198.51." + index + ".1");
-    start(2, options -> options.withAnnounce(List.of(announced)));
+    start(2, options -> Copy.with(options, "announce", List.of(announced)));
 
     assertThat(stats(1).mode()).isEqualTo(KademliaMode.SERVER);
   }
@@ -427,7 +433,7 @@ class DiscoveryTest {
             node ->
                 Discovery.start(
                     node.host(),
-                    NetworkOptions.DEFAULT.withBootstrap(List.of(run.node(0).address()))))
+                    Copy.with(NetworkOptions.DEFAULT, "bootstrap", List.of(run.node(0).address()))))
         .start(6);
     return run.run(10 * MINUTE).trace().toString();
   }

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.Author;
 import dev.parley.node.NetworkOptions;
@@ -152,7 +153,9 @@ class PeerCommandsTest {
   void peers_from_the_settings_cannot_be_removed() {
     Multiaddr named = Multiaddr.parse("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
     Parley one =
-        node(options("one", network().withBootstrap(List.of(named))).withAccess(Access.OPEN));
+        node(
+            options("one", Copy.with(network(), "bootstrap", List.of(named)))
+                .withAccess(Access.OPEN));
     assertRefused(one, new PeerCommand.RemoveBootstrap(STRANGER), Refused.IN_SETTINGS);
     NetworkOptions denying =
         network().withRules(network().rules().withDeniedPeers(List.of(named.peer())));
@@ -194,7 +197,7 @@ class PeerCommandsTest {
     }
     await(node.close());
     ParleyOptions options = options(name, network());
-    return node(options.withStore(options.store().withMinFreeDiskBytes(1L << 60)));
+    return node(options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
   }
 
   private void write(Parley node, int author, long time) {
@@ -206,9 +209,10 @@ class PeerCommandsTest {
   }
 
   private static NetworkOptions network() {
-    return NetworkOptions.DEFAULT
-        .withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")))
-        .withKademlia(false)
+    return Copy.with(
+            NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))),
+            "kademlia",
+            false)
         .withRememberPeers(false);
   }
 
@@ -216,7 +220,7 @@ class PeerCommandsTest {
     return ParleyOptions.at(directory.resolve(name))
         .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
         .withHttp(HttpOptions.defaults())
-        .withNetwork(network.withSyncInterval(Duration.ofHours(1)));
+        .withNetwork(Copy.with(network, "syncInterval", Duration.ofHours(1)));
   }
 
   private Parley node(String name) {

@@ -1,5 +1,6 @@
 package dev.parley.node.peers;
 
+import dev.parley.Copy;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.Host;
@@ -55,7 +56,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final List<Peer> peers = new ArrayList<>();
   private Hash roster;
   private SyncOptions syncing = SyncOptions.DEFAULT;
-  private NetworkOptions limits = NetworkOptions.DEFAULT.withPeerKibPerSecond(0);
+  private NetworkOptions limits = Copy.with(NetworkOptions.DEFAULT, "peerKibPerSecond", 0);
   private UnaryOperator<RecordStore> seam = store -> store;
 
   public PeerNetwork(Path directory, long seed) {
@@ -76,7 +77,7 @@ public final class PeerNetwork implements AutoCloseable {
 
   /** The limit of bytes for each peer, in the nodes that start from now on. */
   public PeerNetwork withLimit(int kibPerSecond) {
-    limits = limits.withPeerKibPerSecond(kibPerSecond);
+    limits = Copy.with(limits, "peerKibPerSecond", kibPerSecond);
     return this;
   }
 

@@ -7,6 +7,7 @@ import static dev.parley.node.store.Records.user;
 import static dev.parley.protocol.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -48,7 +49,8 @@ class FullDiskAttackTest {
     store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), NOW);
     roster = new ScriptedGroup(store, create);
     nodeAdd = roster.accepted(roster.add(root, hostile, Role.NODE, NONE));
-    running = new RunningStore(vertx, store, store.options.withMinFreeDiskBytes(1L << 60), 1);
+    running =
+        new RunningStore(vertx, store, Copy.with(store.options, "minFreeDiskBytes", 1L << 60), 1);
   }
 
   @AfterEach

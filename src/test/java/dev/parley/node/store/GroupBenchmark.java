@@ -3,6 +3,7 @@ package dev.parley.node.store;
 import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.StoreOptions;
@@ -54,7 +55,8 @@ final class GroupBenchmark {
   public static void main(String[] arguments) throws Exception {
     int members = arguments.length == 0 ? 10_000 : Integer.parseInt(arguments[0]);
     Path directory = Files.createTempDirectory("parley-groups");
-    StoreOptions wholeHeap = StoreOptions.at(directory).withMaxReplayBytes(Long.MAX_VALUE);
+    StoreOptions wholeHeap =
+        Copy.with(StoreOptions.at(directory), "maxReplayBytes", Long.MAX_VALUE);
     try (TestStore store = new TestStore(wholeHeap, NOW + 3_600_000)) {
       GroupBenchmark small = new GroupBenchmark(store, 1, 10);
       GroupBenchmark large = new GroupBenchmark(store, 2, members);

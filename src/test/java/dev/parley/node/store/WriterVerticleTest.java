@@ -6,6 +6,7 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Outcomes;
@@ -114,7 +115,7 @@ class WriterVerticleTest {
   @ParameterizedTest
   @EnumSource(Durability.class)
   void a_durable_write_is_answered_with_every_durability(Durability durability) {
-    RunningStore running = run(store.options.withDurability(durability));
+    RunningStore running = run(Copy.with(store.options, "durability", durability));
     Outcomes outcomes = await(running.submit(Source.LOCAL, true, message(1)));
     assertThat(outcomes.outcomes()).extracting(Outcome::status).containsExactly(Status.STORED);
   }

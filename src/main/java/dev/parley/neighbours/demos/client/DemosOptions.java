@@ -50,21 +50,6 @@ public record DemosOptions(
         MAX_MESSAGE_BYTES);
   }
 
-  public DemosOptions withTimeouts(Duration connectTimeout, Duration callTimeout) {
-    return new DemosOptions(
-        url, connectTimeout, callTimeout, keepAlive, firstRetry, lastRetry, maxMessageBytes);
-  }
-
-  public DemosOptions withKeepAlive(Duration keepAlive) {
-    return new DemosOptions(
-        url, connectTimeout, callTimeout, keepAlive, firstRetry, lastRetry, maxMessageBytes);
-  }
-
-  public DemosOptions withRetries(Duration firstRetry, Duration lastRetry) {
-    return new DemosOptions(
-        url, connectTimeout, callTimeout, keepAlive, firstRetry, lastRetry, maxMessageBytes);
-  }
-
   boolean tls() {
     return "wss".equals(url.getScheme());
   }

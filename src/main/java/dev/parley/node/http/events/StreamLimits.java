@@ -29,8 +29,4 @@ public record StreamLimits(int perUser, int perIp, Duration heartbeat, Duration 
   public StreamLimits withCounts(int perUser, int perIp) {
     return new StreamLimits(perUser, perIp, heartbeat, stall);
   }
-
-  public StreamLimits withTimes(Duration heartbeat, Duration stall) {
-    return new StreamLimits(perUser, perIp, heartbeat, stall);
-  }
 }

@@ -30,12 +30,4 @@ public record PushOptions(
   public PushOptions withServices(List<String> hosts, String contact) {
     return new PushOptions(directory, hosts, contact, delay, network);
   }
-
-  public PushOptions withDelay(Duration delay) {
-    return new PushOptions(directory, hosts, contact, delay, network);
-  }
-
-  public PushOptions withNetwork(PushNetwork network) {
-    return new PushOptions(directory, hosts, contact, delay, network);
-  }
 }

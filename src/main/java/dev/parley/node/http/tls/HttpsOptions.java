@@ -79,14 +79,4 @@ public record HttpsOptions(
     return new HttpsOptions(
         domain, host, port, redirectPort, certificate, key, acmeUrl, acmeRoot, email);
   }
-
-  public HttpsOptions withFiles(Path certificate, Path key) {
-    return new HttpsOptions(
-        domain, host, port, redirectPort, certificate, key, acmeUrl, acmeRoot, email);
-  }
-
-  public HttpsOptions withAuthority(URI acmeUrl, Path acmeRoot, String email) {
-    return new HttpsOptions(
-        domain, host, port, redirectPort, certificate, key, acmeUrl, acmeRoot, email);
-  }
 }

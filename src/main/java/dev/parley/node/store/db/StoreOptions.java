@@ -78,26 +78,6 @@ public record StoreOptions(
     return with(copy -> copy.directory = value);
   }
 
-  public StoreOptions withDurability(Durability durability) {
-    return with(copy -> copy.durability = durability);
-  }
-
-  public StoreOptions withMaxReplayBytes(long maxReplayBytes) {
-    return with(copy -> copy.maxReplayBytes = maxReplayBytes);
-  }
-
-  public StoreOptions withCacheBytes(long cacheBytes) {
-    return with(copy -> copy.cacheBytes = cacheBytes);
-  }
-
-  public StoreOptions withWriteBufferBytes(long writeBufferBytes) {
-    return with(copy -> copy.writeBufferBytes = writeBufferBytes);
-  }
-
-  public StoreOptions withMinFreeDiskBytes(long minFreeDiskBytes) {
-    return with(copy -> copy.minFreeDiskBytes = minFreeDiskBytes);
-  }
-
   public StoreOptions withRetention(Duration retention) {
     return with(copy -> copy.retention = retention);
   }

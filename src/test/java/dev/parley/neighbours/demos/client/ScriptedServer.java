@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.client;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.Copy;
 import dev.parley.Wait;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -103,8 +104,12 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   DemosOptions options() {
-    return DemosOptions.of(URI.create("ws://127.0.0.1:" + server.actualPort()))
-        .withRetries(Duration.ofMillis(20), Duration.ofMillis(100));
+    return Copy.with(
+        DemosOptions.of(URI.create("ws://127.0.0.1:" + server.actualPort())),
+        "firstRetry",
+        Duration.ofMillis(20),
+        "lastRetry",
+        Duration.ofMillis(100));
   }
 
   @Override

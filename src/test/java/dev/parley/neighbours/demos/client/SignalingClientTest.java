@@ -6,6 +6,7 @@ import static dev.parley.neighbours.demos.client.ScriptedServer.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.client.UnreachableException;
 import dev.parley.neighbours.demos.client.SignalingListener.Incoming;
@@ -438,7 +439,12 @@ class SignalingClientTest {
   void an_unanswered_call_fails_and_the_client_reconnects() {
     server.registering((socket, frame) -> {});
     DemosOptions impatient =
-        server.options().withTimeouts(Duration.ofSeconds(5), Duration.ofMillis(300));
+        Copy.with(
+            server.options(),
+            "connectTimeout",
+            Duration.ofSeconds(5),
+            "callTimeout",
+            Duration.ofMillis(300));
     SignalingClient hasty = client(impatient, ProofAlgorithm.ED25519);
     await(hasty.connect());
     assertThatThrownBy(() -> await(hasty.discover())).hasMessageContaining("no answer in time");
@@ -452,7 +458,9 @@ class SignalingClientTest {
   void an_unresponsive_server_is_disconnected() {
     server.registering((socket, frame) -> socket.pause());
     SignalingClient watchful =
-        client(server.options().withKeepAlive(Duration.ofMillis(50)), ProofAlgorithm.ED25519);
+        client(
+            Copy.with(server.options(), "keepAlive", Duration.ofMillis(50)),
+            ProofAlgorithm.ED25519);
     await(watchful.connect());
     server.next("register");
     server.sockets().forEach(ServerWebSocket::pause);

@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.mail;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.neighbours.demos.bus.Letter;
@@ -61,7 +62,7 @@ public final class MailBenchmark {
     Vertx vertx = Vertx.vertx();
     BusCodec.registerAll(vertx.eventBus());
     MailOptions options =
-        MailOptions.at(data, StoreOptions.at(data).withDurability(durability), signer);
+        MailOptions.at(data, Copy.with(StoreOptions.at(data), "durability", durability), signer);
     Mail mail = Mail.open(options, InstantSource.system());
     await(mail.deploy(vertx, addresses));
     long cpu = cpuNanos();

@@ -6,6 +6,7 @@ import static dev.parley.neighbours.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Copy;
 import dev.parley.Wait;
 import dev.parley.base.Malformed;
 import dev.parley.neighbours.demos.bus.Letter;
@@ -404,7 +405,7 @@ class MailTest {
         new TestMail(
             vertx,
             MailOptions.at(
-                data, StoreOptions.at(data).withDurability(durability), TestMail.SIGNER));
+                data, Copy.with(StoreOptions.at(data), "durability", durability), TestMail.SIGNER));
 
     assertThat(mail.post(letter("ann", "bob", "h", "hi"), true).kind()).isEqualTo(Kind.KEPT);
   }
@@ -464,7 +465,7 @@ class MailTest {
   private MailOptions full(long minFree) {
     StoreOptions store = mail.options.store();
     return new MailOptions(
-        store.withMinFreeDiskBytes(minFree),
+        Copy.with(store, "minFreeDiskBytes", minFree),
         mail.options.keepLetters(),
         mail.options.keepLog(),
         1_000,

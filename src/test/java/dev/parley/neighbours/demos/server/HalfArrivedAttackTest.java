@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos.server;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.server.SocketCounters.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,14 @@ class HalfArrivedAttackTest {
   private static final int BUDGET = 4 << 20;
 
   private static final SocketLimits LIMITS =
-      SocketLimits.DEFAULT.withMessageBytes(1 << 20).withBytes(BUDGET, 32 << 20, 4 << 20);
+      Copy.with(
+          SocketLimits.DEFAULT.withMessageBytes(1 << 20),
+          "arrivingBytes",
+          BUDGET,
+          "unsentBytes",
+          32 << 20,
+          "unsentPerSocket",
+          4 << 20);
 
   private static byte[] mostOfAMessage(int bytes) {
     byte[] frame = TestSocket.frame(true, TestSocket.TEXT, new byte[bytes]);

@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos.server;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.server.SocketCounters.Reason;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +27,18 @@ class SlowReaderAttackTest {
 
   @Test
   void unread_pongs_do_not_pile_up() {
-    SocketLimits limits = SocketLimits.DEFAULT.withRates(1_000_000, 1_000_000);
-    try (EchoServer server = EchoServer.start(limits.withBytes(1 << 20, 1 << 20, 200_000));
+    SocketLimits limits =
+        Copy.with(SocketLimits.DEFAULT, "socketRate", 1_000_000, "ipRate", 1_000_000);
+    try (EchoServer server =
+            EchoServer.start(
+                Copy.with(
+                    limits,
+                    "arrivingBytes",
+                    1 << 20,
+                    "unsentBytes",
+                    1 << 20,
+                    "unsentPerSocket",
+                    200_000));
         TestSocket attacker = TestSocket.open(server.port(), 4_096)) {
       attacker.upgrade("/");
       byte[] ping = TestSocket.frame(true, TestSocket.PING, new byte[125]);
@@ -47,7 +58,15 @@ class SlowReaderAttackTest {
 
   @Test
   void many_slow_readers_share_one_limit() {
-    SocketLimits limits = SocketLimits.DEFAULT.withBytes(1 << 20, 8 << 20, 64 << 20);
+    SocketLimits limits =
+        Copy.with(
+            SocketLimits.DEFAULT,
+            "arrivingBytes",
+            1 << 20,
+            "unsentBytes",
+            8 << 20,
+            "unsentPerSocket",
+            64 << 20);
     try (EchoServer server = EchoServer.start(limits)) {
       TestSocket[] attackers = new TestSocket[4];
       for (int i = 0; i < attackers.length; i++) {

@@ -8,6 +8,7 @@ import static dev.parley.node.http.FakeNetwork.peers;
 import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.http.FakeNetwork;
@@ -27,7 +28,7 @@ class NodeApiTest {
 
   @AutoClose
   private final TestNode node =
-      TestNode.with(new FaultyStore(), TestNode.options().withShowPeers(true));
+      TestNode.with(new FaultyStore(), Copy.with(TestNode.options(), "showPeers", true));
 
   @Test
   void a_node_without_the_p2p_role_has_no_peers() {

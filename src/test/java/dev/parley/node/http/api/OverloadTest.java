@@ -3,6 +3,7 @@ package dev.parley.node.http.api;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.HttpOptions;
@@ -204,9 +205,10 @@ class OverloadTest {
   @Test
   void behind_a_trusted_proxy_the_forwarded_address_counts() {
     HttpOptions options =
-        TestNode.options()
-            .withRates(RateLimit.OFF, new RateLimit(1, 2))
-            .withTrustForwardedFor(true);
+        Copy.with(
+            TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 2)),
+            "trustForwardedFor",
+            true);
     try (TestNode node = TestNode.with(store, options)) {
       TestUser alice = new TestUser(node);
       for (int i = 0; i < 2; i++) {

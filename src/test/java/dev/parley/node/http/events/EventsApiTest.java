@@ -3,6 +3,7 @@ package dev.parley.node.http.events;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.network.NetworkState;
@@ -42,11 +43,15 @@ class EventsApiTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
   private static final HttpOptions OPTIONS =
-      TestNode.options()
-          .withCorsOrigins(List.of("*"))
-          .withLimits(
-              HttpLimits.defaults().withInFlight(2).withTimes(HEARTBEAT, Duration.ofSeconds(10)))
-          .withStreams(StreamLimits.defaults().withTimes(HEARTBEAT, Duration.ofSeconds(30)));
+      Copy.with(
+          Copy.with(TestNode.options(), "corsOrigins", List.of("*"))
+              .withLimits(
+                  HttpLimits.defaults()
+                      .withInFlight(2)
+                      .withTimes(HEARTBEAT, Duration.ofSeconds(10))),
+          "streams",
+          Copy.with(
+              StreamLimits.defaults(), "heartbeat", HEARTBEAT, "stall", Duration.ofSeconds(30)));
 
   private final RandomRecords random = new RandomRecords(1);
   private final TestNode node = TestNode.with(new FaultyStore(), OPTIONS);

@@ -2,6 +2,7 @@ package dev.parley.node.http.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.base.DiskSpace;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.files.SampleFile;
@@ -33,7 +34,7 @@ class FileFloodAttackTest {
   void a_low_disk_refuses_the_bytes_and_texts_go_on() throws IOException {
     // The node is low below twice its reserve.
     long reserve = DiskSpace.free(directory).orElseThrow() / 3 * 2;
-    StoreOptions store = StoreOptions.at(directory).withMinFreeDiskBytes(reserve);
+    StoreOptions store = Copy.with(StoreOptions.at(directory), "minFreeDiskBytes", reserve);
     try (TestNode node = TestNode.withStore(store, TestNode.options(), OperatorOptions.NONE)) {
       FileUser mallory = new FileUser(node);
       SampleFile file = mallory.file(1_000);

@@ -3,6 +3,7 @@ package dev.parley.node.http.network;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.http.TestUser;
@@ -25,7 +26,8 @@ class NodeOriginsTest {
             vertx,
             directory,
             options ->
-                options.withHttp(options.http().withCorsOrigins(List.of("https://a.example"))))) {
+                options.withHttp(
+                    Copy.with(options.http(), "corsOrigins", List.of("https://a.example"))))) {
       String second = TestNetwork.url(network.addNode("second")).toString();
 
       await().until(() -> second.equals(allowed(network.first(), second)));

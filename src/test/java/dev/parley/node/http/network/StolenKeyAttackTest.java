@@ -7,6 +7,7 @@ import static dev.parley.node.http.network.PrivateNode.signed;
 import static dev.parley.node.http.network.PrivateNode.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.crypto.Consent;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.TestNode;
@@ -265,9 +266,10 @@ class StolenKeyAttackTest {
   @Test
   void a_thief_elsewhere_does_not_use_up_the_rate_limit_of_the_owner() {
     HttpOptions options =
-        TestNode.options()
-            .withRates(new RateLimit(1, 20), RateLimit.OFF)
-            .withTrustForwardedFor(true);
+        Copy.with(
+            TestNode.options().withRates(new RateLimit(1, 20), RateLimit.OFF),
+            "trustForwardedFor",
+            true);
     try (PrivateNode limited = new PrivateNode(directory.resolve("limited"), options)) {
       TestUser owner = limited.member();
       Map<String, String> thief =

@@ -2,6 +2,7 @@ package dev.parley.node.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.node.http.FaultyStore;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser;
@@ -24,9 +25,12 @@ class CorsTest {
   private static final TestNode node =
       TestNode.with(
           new FaultyStore(),
-          TestNode.options()
-              .withCorsOrigins(List.of("https://chat.example"))
-              .withOtherNodes(List.of(OtherNode.parse("https://B.example:443/chat#" + PEER))));
+          Copy.with(
+              TestNode.options(),
+              "corsOrigins",
+              List.of("https://chat.example"),
+              "otherNodes",
+              List.of(OtherNode.parse("https://B.example:443/chat#" + PEER))));
 
   @Test
   void a_preflight_names_what_a_page_may_send() {

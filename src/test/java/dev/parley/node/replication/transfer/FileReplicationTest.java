@@ -3,6 +3,7 @@ package dev.parley.node.replication.transfer;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Recipient;
@@ -120,7 +121,8 @@ class FileReplicationTest {
         options.network().rules().withDeniedPeers(List.of(PeerId.of(first.node().peerId().view())));
     List<Multiaddr> bootstrap =
         second.node().peerAddresses().stream().map(Multiaddr::parse).toList();
-    return options.withNetwork(options.network().withRules(rules).withBootstrap(bootstrap));
+    return options.withNetwork(
+        Copy.with(options.network().withRules(rules), "bootstrap", bootstrap));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.parley.node.store.Records.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Copy;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
@@ -184,7 +185,7 @@ class RepairTest {
   void too_little_space_is_reported_before_anything_is_written() {
     DamagedFiles.delete(directory, "CURRENT");
     StoreOptions defaults = StoreOptions.at(directory);
-    StoreOptions greedy = defaults.withMinFreeDiskBytes(1L << 60);
+    StoreOptions greedy = Copy.with(defaults, "minFreeDiskBytes", 1L << 60);
     assertThatThrownBy(() -> Store.repair(greedy, false, told::add))
         .hasMessageContaining("MiB are free");
     assertThat(DamagedFiles.files(data, "db.*")).hasSize(1);

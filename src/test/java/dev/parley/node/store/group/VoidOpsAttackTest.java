@@ -9,6 +9,7 @@ import static dev.parley.protocol.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.parley.Copy;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -55,7 +56,9 @@ class VoidOpsAttackTest {
 
   @BeforeEach
   void open() {
-    store = new TestStore(StoreOptions.at(directory).withMaxReplayBytes(MAX_OPS * 1_800), NOW);
+    store =
+        new TestStore(
+            Copy.with(StoreOptions.at(directory), "maxReplayBytes", MAX_OPS * 1_800), NOW);
     group = new ScriptedGroup(store, Records.create(ada, 1, ChatKind.GROUP, "Crew", NOW));
     group.accepted(group.add(ada, ben, MEMBER, NONE));
   }

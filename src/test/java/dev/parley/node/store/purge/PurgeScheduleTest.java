@@ -9,6 +9,7 @@ import static dev.parley.node.store.purge.PrivateStore.CLEO;
 import static dev.parley.node.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.base.DiskSpace;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
@@ -144,7 +145,7 @@ class PurgeScheduleTest {
     Message text = dialog(BEN, CLEO, "hello", club.tick());
     MemberOp purge = club.purgeOp(Terms.NONE.with(Term.STRANGERS));
     long free = DiskSpace.free(directory).orElseThrow();
-    deploy(club.options.withMinFreeDiskBytes(free / 2 * 3));
+    deploy(Copy.with(club.options, "minFreeDiskBytes", free / 2 * 3));
 
     assertThat(Refusal.of(failure(submit(text)))).isEqualTo(Refusal.DISK_FULL);
     await(submit(purge));

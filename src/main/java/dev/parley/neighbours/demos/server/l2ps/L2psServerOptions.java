@@ -77,19 +77,4 @@ public record L2psServerOptions(
     return new L2psServerOptions(
         sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
   }
-
-  public L2psServerOptions withNetworks(List<Network> networks) {
-    return new L2psServerOptions(
-        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
-  }
-
-  public L2psServerOptions withNewestWins(boolean newestWins) {
-    return new L2psServerOptions(
-        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
-  }
-
-  public L2psServerOptions withRegistrationsPerMinute(int registrationsPerMinute) {
-    return new L2psServerOptions(
-        sockets, networks, newestWins, offlineLimit, registrationsPerMinute);
-  }
 }

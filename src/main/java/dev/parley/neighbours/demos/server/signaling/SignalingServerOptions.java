@@ -44,18 +44,6 @@ public record SignalingServerOptions(
     return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
   }
 
-  public SignalingServerOptions withRegisterMode(RegisterMode registerMode) {
-    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
-  }
-
-  public SignalingServerOptions withOfflineKeys(boolean offlineKeys) {
-    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
-  }
-
-  public SignalingServerOptions withBridge(boolean bridge) {
-    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
-  }
-
   boolean isStrict() {
     return registerMode == RegisterMode.STRICT;
   }

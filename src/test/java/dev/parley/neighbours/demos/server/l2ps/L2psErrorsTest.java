@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.l2ps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.server.TestSocket;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions.Network;
 import io.vertx.core.json.JsonObject;
@@ -36,11 +37,12 @@ class L2psErrorsTest {
     server =
         RunningServer.start(
             data,
-            RunningServer.options()
-                .withNetworks(
-                    List.of(
-                        new Network(RunningServer.NETWORK, Set.of()),
-                        new Network("closed", Set.of(MEMBER)))));
+            Copy.with(
+                RunningServer.options(),
+                "networks",
+                List.of(
+                    new Network(RunningServer.NETWORK, Set.of()),
+                    new Network("closed", Set.of(MEMBER)))));
     ann = Peer.registered(server, 2);
   }
 

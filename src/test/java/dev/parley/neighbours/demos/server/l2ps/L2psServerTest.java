@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos.server.l2ps;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -155,7 +156,7 @@ class L2psServerTest {
   @Test
   void the_newest_socket_wins_if_so_configured() {
     server.close();
-    server = RunningServer.start(data, RunningServer.options().withNewestWins(true));
+    server = RunningServer.start(data, Copy.with(RunningServer.options(), "newestWins", true));
     try (Peer old = Peer.registered(server, 2);
         Peer young = Peer.registered(server, 2)) {
       assertThat(old.isHungUp()).isTrue();

@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.l2ps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class RegistrationFloodAttackTest {
 
   @Test
   void registration_attempts_are_limited_per_address_and_minute() {
-    L2psServerOptions options = RunningServer.options().withRegistrationsPerMinute(30);
+    L2psServerOptions options = Copy.with(RunningServer.options(), "registrationsPerMinute", 30);
     try (RunningServer server = RunningServer.start(data, options)) {
       for (int i = 0; i < 30; i++) {
         try (Peer eve = Peer.connect(server, 3)) {

@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.l2ps;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.mail.Mail;
 import dev.parley.neighbours.demos.mail.MailOptions;
 import dev.parley.neighbours.demos.mail.SignedCheckpoint.Signer;
@@ -58,10 +59,12 @@ final class RunningServer implements AutoCloseable {
   /** The defaults on a free port, with two networks and any number of registrations. */
   static L2psServerOptions options() {
     SocketOptions sockets = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
-    return L2psServerOptions.DEFAULT
-        .withSockets(sockets)
-        .withRegistrationsPerMinute(0)
-        .withNetworks(List.of(new Network(NETWORK, Set.of()), new Network("other", Set.of())));
+    return Copy.with(
+        L2psServerOptions.DEFAULT.withSockets(sockets),
+        "registrationsPerMinute",
+        0,
+        "networks",
+        List.of(new Network(NETWORK, Set.of()), new Network("other", Set.of())));
   }
 
   private void start() {

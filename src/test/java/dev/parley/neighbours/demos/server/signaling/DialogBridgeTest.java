@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos.server.signaling;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -70,7 +71,7 @@ class DialogBridgeTest {
         .withExtensions(
             List.of(
                 DemosServerOptions.NONE.withSignaling(
-                    RunningSignaling.OPTIONS.withBridge(bridge))));
+                    Copy.with(RunningSignaling.OPTIONS, "bridge", bridge))));
   }
 
   private TestClient connect() {

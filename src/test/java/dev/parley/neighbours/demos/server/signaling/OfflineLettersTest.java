@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.proof.ProofKey;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ class OfflineLettersTest {
 
   @Test
   void keys_of_offline_clients_are_hidden_if_so_configured() {
-    SignalingServerOptions options = RunningSignaling.OPTIONS.withOfflineKeys(false);
+    SignalingServerOptions options = Copy.with(RunningSignaling.OPTIONS, "offlineKeys", false);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient alice = server.connect("alice")) {
       server.connect("bob").close();

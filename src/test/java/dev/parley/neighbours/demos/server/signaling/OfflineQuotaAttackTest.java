@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.TestSocket;
 import java.nio.file.Path;
@@ -61,9 +62,20 @@ class OfflineQuotaAttackTest {
   @Test
   void a_recipient_who_does_not_read_loses_nothing_that_was_sent_to_it() {
     SocketLimits limits =
-        SocketLimits.DEFAULT
-            .withBytes(4 << 20, 4 << 20, 300_000)
-            .withTimes(Duration.ofMinutes(5), Duration.ofMinutes(5), Duration.ofMinutes(5));
+        Copy.with(
+            SocketLimits.DEFAULT,
+            "arrivingBytes",
+            4 << 20,
+            "unsentBytes",
+            4 << 20,
+            "unsentPerSocket",
+            300_000,
+            "silence",
+            Duration.ofMinutes(5),
+            "pongTimeout",
+            Duration.ofMinutes(5),
+            "arrival",
+            Duration.ofMinutes(5));
     String much = "x".repeat(50_000);
     try (RunningSignaling server = RunningSignaling.start(data, RunningSignaling.limited(limits));
         TestClient alice = server.connect("alice")) {

@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.proof.ProofKey;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions.RegisterMode;
 import io.vertx.core.json.JsonObject;
@@ -23,7 +24,8 @@ class ProofReplayAttackTest {
 
   @Test
   void an_answer_to_a_challenge_is_valid_only_on_its_connection() {
-    SignalingServerOptions options = RunningSignaling.OPTIONS.withRegisterMode(RegisterMode.STRICT);
+    SignalingServerOptions options =
+        Copy.with(RunningSignaling.OPTIONS, "registerMode", RegisterMode.STRICT);
     try (RunningSignaling server = RunningSignaling.start(data, options);
         TestClient eve = server.connect()) {
       JsonObject seen;

@@ -2,6 +2,7 @@ package dev.parley.neighbours.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.proof.ProofAlgorithm;
 import dev.parley.neighbours.demos.proof.ProofKey;
 import dev.parley.neighbours.demos.proof.ProofKeys;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegistrationRulesTest {
 
   private static final SignalingServerOptions STRICT =
-      RunningSignaling.OPTIONS.withRegisterMode(RegisterMode.STRICT);
+      Copy.with(RunningSignaling.OPTIONS, "registerMode", RegisterMode.STRICT);
 
   private static final ProofKey KEY = TestClient.keyOf("alice");
   private static final ProofKeys KEYS = ProofKeys.fromMaster(new byte[128]);

@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos.server.signaling;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.neighbours.demos.server.SocketLimits;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -31,8 +32,14 @@ class UnprovenDeliveryAttackTest {
   @Tag("slow")
   void a_client_that_answers_no_ping_gets_a_few_messages_and_is_disconnected() {
     SocketLimits limits =
-        SocketLimits.DEFAULT.withTimes(
-            Duration.ofSeconds(6), Duration.ofSeconds(2), Duration.ofSeconds(60));
+        Copy.with(
+            SocketLimits.DEFAULT,
+            "silence",
+            Duration.ofSeconds(6),
+            "pongTimeout",
+            Duration.ofSeconds(2),
+            "arrival",
+            Duration.ofSeconds(60));
     try (RunningSignaling server = RunningSignaling.start(data, RunningSignaling.limited(limits));
         TestClient alice = server.connect("alice")) {
       fill(alice, "eve", 50);
@@ -80,7 +87,15 @@ class UnprovenDeliveryAttackTest {
 
   @Test
   void messages_held_back_for_a_client_count_towards_its_unread_limit() {
-    SocketLimits limits = SocketLimits.DEFAULT.withBytes(4 << 20, 1 << 20, 200_000);
+    SocketLimits limits =
+        Copy.with(
+            SocketLimits.DEFAULT,
+            "arrivingBytes",
+            4 << 20,
+            "unsentBytes",
+            1 << 20,
+            "unsentPerSocket",
+            200_000);
     try (RunningSignaling server = RunningSignaling.start(data, RunningSignaling.limited(limits));
         TestClient alice = server.connect("alice");
         TestClient eve = server.connect("eve")) {
