@@ -41,7 +41,7 @@ public record Conditions(Bytes ops, Bytes roster, List<Known> identities, Hash r
    */
   public record Check(
       Hash message, Address author, Hash chat, boolean inDialog, Conditions conditions)
-      implements Query, Query.ForMembers {}
+      implements Query {}
 
   /** The conditions that do not hold. */
   public record Changed(List<Part> parts) {}

@@ -41,14 +41,6 @@ public sealed interface Query
         SyncQuery {
 
   /**
-   * A query that fails with {@link Refusal#NOT_MEMBER} or {@link Refusal#REMOVED} unless its user
-   * is in the group.
-   */
-  interface ForMembers {
-    Hash chat();
-  }
-
-  /**
    * Messages of a chat, answered by {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
    * the reader may not see the group, whether or not it exists.
    *
@@ -59,7 +51,7 @@ public sealed interface Query
    * @param addressee asks for the messages that are addressed to this user; null for all others
    */
   record Messages(Address reader, Hash chat, Address peer, MessageRange range, Address addressee)
-      implements Query, ForMembers {
+      implements Query {
     public Messages(Address reader, Hash chat, Address peer, MessageRange range) {
       this(reader, chat, peer, range, null);
     }
@@ -82,8 +74,7 @@ public sealed interface Query
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Members(Address reader, Hash chat, int limit, Address after)
-      implements Query, ForMembers {}
+  record Members(Address reader, Hash chat, int limit, Address after) implements Query {}
 
   /**
    * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
@@ -91,7 +82,7 @@ public sealed interface Query
    *
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
-  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query, ForMembers {}
+  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
 
   /**
    * The invitations of a group that have no end, by address, answered by {@link Invitation.Page}.
@@ -100,8 +91,7 @@ public sealed interface Query
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Invitations(Address reader, Hash chat, int limit, Address after)
-      implements Query, ForMembers {}
+  record Invitations(Address reader, Hash chat, int limit, Address after) implements Query {}
 
   /**
    * Where the key of a link is an invitation, live or not, answered by {@link Invitation.Offer}.

@@ -40,7 +40,7 @@ final class CompareReads {
 
   CompareReads(Database database, OpCursors cursors, PurgeFilter purged) {
     this.database = database;
-    this.groups = new GroupRows(database);
+    this.groups = new GroupRows(database, purged::takesChat);
     this.cursors = cursors;
     this.purged = purged;
   }
@@ -71,7 +71,7 @@ final class CompareReads {
     }
     Group group = groups.group(id);
     if (group == null || groups.role(id, asked.reader()) == null) {
-      return refused(purged.takesChat(id) ? Refusal.REMOVED : groups.notMember(id, asked.reader()));
+      return refused(groups.notMember(id, asked.reader()));
     }
     Bytes ops = chat.ops();
     boolean hasNewOps = ops != null && (ops.isEmpty() || cursors.isBehind(id, ops));

@@ -35,7 +35,7 @@ final class ConditionReads {
       PurgeFilter purged,
       Function<Address, Identity> identities) {
     this.database = database;
-    this.groups = new GroupRows(database);
+    this.groups = new GroupRows(database, purged::takesChat);
     this.roster = roster;
     this.cursors = cursors;
     this.purged = purged;

@@ -8,12 +8,10 @@ import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.OptionalAnswer;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.store.db.Database;
-import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.group.Invitations;
 import dev.parley.node.store.group.RosterHistory;
@@ -101,7 +99,7 @@ public final class StoreReads {
     this.trees = trees;
     this.queued = queued;
     this.health = health;
-    groups = new GroupRows(database);
+    groups = new GroupRows(database, purged::takesChat);
     this.roster = roster;
     rosterRows = new RosterRows(database);
     rosterHistory = new RosterHistory(database);
@@ -118,18 +116,6 @@ public final class StoreReads {
   }
 
   public Object answer(Query query) {
-    try {
-      return read(query);
-    } catch (RefusedQuery refused) {
-      // A purged group has no rows left that say who was in it.
-      if (query instanceof Query.ForMembers asked && purged.takesChat(asked.chat())) {
-        throw new RefusedQuery(Refusal.REMOVED, "the group was purged");
-      }
-      throw refused;
-    }
-  }
-
-  private Object read(Query query) {
     if (query instanceof Query.Messages asked) {
       return withoutPurged(messages.page(asked));
     } else if (query instanceof Conditions.Check asked) {

@@ -9,6 +9,7 @@ import dev.parley.node.http.monitor.RecentAnswer;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
@@ -22,9 +23,6 @@ import java.util.Objects;
  */
 public record NodeStatus(
     String version, boolean catchingUp, StoreCondition.Limits limits, List<Long> replicated) {
-
-  /** A comparison of two nodes leaves out the newest records, which may still be on their way. */
-  private static final long NOT_COMPARED_MS = 10_000;
 
   private static final int MAX_PEERS = 100;
 
@@ -85,7 +83,7 @@ public record NodeStatus(
       return state.peers().stream()
           .flatMap(peer -> peer.domains().stream())
           .filter(one -> one.domain().equals(Domain.MESSAGES.kind()) && one.equalAt() != 0)
-          .map(one -> Math.min(one.equalAt() - NOT_COMPARED_MS, newestMs))
+          .map(one -> Math.min(one.equalAt() - Limits.LIVE_EDGE_MS, newestMs))
           .sorted(Comparator.reverseOrder())
           .limit(MAX_PEERS)
           .toList();

@@ -1,6 +1,7 @@
 package dev.parley.node.replication.sync;
 
 import dev.parley.libp2p.Loop;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.BooleanSupplier;
@@ -42,7 +43,7 @@ final class FirstSync {
     if (connectedAt == null) {
       connectedAt = loop.now();
       activeAt = connectedAt;
-    } else if (loop.now() - durationMillis - connectedAt >= SyncServer.LIVE_EDGE_MS) {
+    } else if (loop.now() - durationMillis - connectedAt >= Limits.LIVE_EDGE_MS) {
       done.tryComplete();
     }
   }

@@ -11,6 +11,7 @@ import dev.parley.node.replication.sync.wire.ShortDigests;
 import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.sync.Range;
 import dev.parley.protocol.sync.RangeDigest;
 import io.vertx.core.Future;
@@ -83,7 +84,7 @@ final class RangeSync implements DomainSync {
 
   private Future<Void> begin(
       long cutoffMs, Range kept, SyncAnswer.Hello greeted, Future<SyncAnswer.Digests> theirs) {
-    listener.peerClock(greeted.edgeMs() + SyncServer.LIVE_EDGE_MS);
+    listener.peerClock(greeted.edgeMs() + Limits.LIVE_EDGE_MS);
     Bytes salt = ShortKeys.salt(nonce, greeted.nonce());
     context = new SyncContext(replica, channel, workers, domain, salt, stats);
     Span span = new Span(Math.max(cutoffMs, greeted.cutoffMs()), greeted.edgeMs());

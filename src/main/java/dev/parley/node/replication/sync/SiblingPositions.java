@@ -9,6 +9,7 @@ import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.events.EventQuery;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
@@ -62,7 +63,7 @@ public final class SiblingPositions {
   }
 
   private Future<Buffer> ownPosition() {
-    EventQuery query = new EventQuery.OlderPosition(SyncServer.LIVE_EDGE_MS);
+    EventQuery query = new EventQuery.OlderPosition(Limits.LIVE_EDGE_MS);
     return bus.<EventQuery.Position>request(addresses.events(), query)
         .map(Message::body)
         .map(own -> Buffer.buffer(own.cursor() == null ? "" : own.cursor() + " " + own.stampMs()));

@@ -14,6 +14,7 @@ import dev.parley.node.replication.sync.wire.SyncRequest;
 import dev.parley.node.replication.sync.wire.UnknownDomain;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.List;
@@ -24,9 +25,6 @@ import java.util.function.Supplier;
 
 /** Answers the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
-
-  /** Gossip may still be delivering newer records, so they are not compared. */
-  static final long LIVE_EDGE_MS = 10_000;
 
   /** The error code for a request that is not understood. */
   static final String MALFORMED = "malformed";
@@ -178,7 +176,7 @@ final class SyncServer {
 
   private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
     Bytes nonce = SyncRequest.Hello.newNonce(random);
-    long edge = Math.max(0, replica.nowMs() - LIVE_EDGE_MS);
+    long edge = Math.max(0, replica.nowMs() - Limits.LIVE_EDGE_MS);
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     askerNonce = hello.nonce();
     salt = ShortKeys.salt(hello.nonce(), nonce);

@@ -7,6 +7,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.node.replication.intake.Replica.Stored;
 import dev.parley.node.replication.sync.wire.UnknownDomain;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -171,7 +172,7 @@ final class SyncSession implements SessionStats.Listener {
   @Override
   public void peerClock(long peerMs) {
     peer.clock(peerMs, loop.now());
-    edgeMs = peerMs - SyncServer.LIVE_EDGE_MS;
+    edgeMs = peerMs - Limits.LIVE_EDGE_MS;
   }
 
   @Override

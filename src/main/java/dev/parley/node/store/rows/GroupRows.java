@@ -28,6 +28,7 @@ import java.util.Spliterators;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.rocksdb.RocksIterator;
@@ -38,10 +39,17 @@ public final class GroupRows {
   private static final byte[] NOTHING = {};
 
   private final Database database;
+  private final Predicate<Hash> isPurged;
   private final LongAdder scannedRows = new LongAdder();
 
   public GroupRows(Database database) {
+    this(database, chat -> false);
+  }
+
+  /** For reads that answer users: a purged group has no rows left that say who was in it. */
+  public GroupRows(Database database, Predicate<Hash> isPurged) {
     this.database = database;
+    this.isPurged = isPurged;
   }
 
   /** How many rows its streams have yielded. */
@@ -72,6 +80,9 @@ public final class GroupRows {
 
   /** The refusal for a user who is not in a group. It says whether the user ever was. */
   public Refusal notMember(Hash chat, Address user) {
+    if (isPurged.test(chat)) {
+      return Refusal.REMOVED;
+    }
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
     return value == null || MemberRow.isMember(value) ? Refusal.NOT_MEMBER : Refusal.REMOVED;
   }

@@ -16,6 +16,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
@@ -104,8 +105,8 @@ class ComparisonTest {
 
   @Test
   void records_newer_than_the_live_edge_are_not_a_difference() {
-    ann.add(message(NOW - SyncServer.LIVE_EDGE_MS));
-    bob.add(message(NOW - SyncServer.LIVE_EDGE_MS + 1));
+    ann.add(message(NOW - Limits.LIVE_EDGE_MS));
+    bob.add(message(NOW - Limits.LIVE_EDGE_MS + 1));
     assertThat(compare().equal()).isTrue();
   }
 
@@ -123,7 +124,7 @@ class ComparisonTest {
     ann.add(lacking);
     Result result = compare();
     assertThat(keys()).containsExactly(lacking.key());
-    assertThat(result.toMs()).isEqualTo(NOW - HOUR - SyncServer.LIVE_EDGE_MS);
+    assertThat(result.toMs()).isEqualTo(NOW - HOUR - Limits.LIVE_EDGE_MS);
   }
 
   @Test
