@@ -8,7 +8,7 @@ import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.node.http.api.OtherNode;
-import dev.parley.node.http.events.StreamLimits;
+import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.pool.PoolOptions;
 import dev.parley.node.http.push.PushOptions;
 import dev.parley.node.http.server.HttpLimits;
@@ -331,7 +331,7 @@ public record NodeConfig(
             settings.duration("http.request_timeout", defaults.request(), Duration.ofHours(1)));
   }
 
-  private static StreamLimits streams(Settings settings, StreamLimits defaults) {
+  private static EventStreamLimits streams(Settings settings, EventStreamLimits defaults) {
     return defaults.withCounts(
         settings.integer("http.limits.address_streams", defaults.perUser(), 1, 1_000_000),
         settings.integer("http.limits.ip_streams", defaults.perIp(), 1, 1_000_000));

@@ -8,7 +8,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.OpType;
@@ -68,7 +68,8 @@ class PrivatePeersOnTcpTest {
           .until(
               () ->
                   network
-                          .<Roster>ask(second.addresses().reader(), new Query.CurrentRoster())
+                          .<RosterSummary>ask(
+                              second.addresses().reader(), new Query.CurrentRoster())
                           .node(address)
                       == null);
       NetworkState state = network.state(network.first());

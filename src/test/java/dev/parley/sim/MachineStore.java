@@ -3,7 +3,7 @@ package dev.parley.sim;
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
@@ -242,7 +242,7 @@ final class MachineStore implements RecordStore {
 
   @Override
   public boolean isPrivate() {
-    return ((Roster) store.answer(new Query.CurrentRoster())).id() != null;
+    return ((RosterSummary) store.answer(new Query.CurrentRoster())).id() != null;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Address;
@@ -124,7 +124,7 @@ final class RosterOracle {
 
   /** Without the versions, which each node counts for itself. */
   private static List<Object> shown(SimMachine machine) {
-    Roster roster = (Roster) machine.store().answer(new Query.CurrentRoster());
+    RosterSummary roster = (RosterSummary) machine.store().answer(new Query.CurrentRoster());
     return List.of(
         roster.name(),
         roster.root(),

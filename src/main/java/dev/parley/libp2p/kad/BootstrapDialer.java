@@ -88,7 +88,7 @@ final class BootstrapDialer {
     List<Multiaddr> missing = new ArrayList<>();
     for (Multiaddr seed : seeds) {
       PeerId peer = seed.peer();
-      Contact contact = peer == null ? null : table.get(peer);
+      TableEntry contact = peer == null ? null : table.get(peer);
       if (contact == null || contact.isSuspect()) {
         missing.add(seed);
       }

@@ -60,7 +60,7 @@ public final class DirectClient {
         .transform(
             dialled -> {
               if (dialled.succeeded()) {
-                return KeyExchange.on(vertx, dialled.result(), false, options);
+                return DirectHandshake.on(vertx, dialled.result(), false, options);
               }
               return addresses.hasNext()
                   ? tryNext(addresses)
@@ -74,7 +74,7 @@ public final class DirectClient {
 
   /** The message without the address that Netty adds. */
   private static String reason(Throwable failure) {
-    String words = KeyExchange.words(failure);
+    String words = DirectHandshake.words(failure);
     int address = words.indexOf(": ");
     return (address < 0 ? words : words.substring(0, address)).toLowerCase(Locale.ROOT);
   }

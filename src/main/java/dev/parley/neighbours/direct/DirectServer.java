@@ -66,7 +66,7 @@ public final class DirectServer {
       exchanging.remove().close();
     }
     exchanging.add(socket);
-    KeyExchange.on(vertx, socket, true, options)
+    DirectHandshake.on(vertx, socket, true, options)
         .onComplete(done -> exchanging.remove(socket))
         .onSuccess(this::begin)
         .onFailure(

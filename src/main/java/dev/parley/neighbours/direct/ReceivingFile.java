@@ -72,7 +72,7 @@ final class ReceivingFile {
         .onFailure(
             failure -> {
               session.control(new Cancel(id(), Reason.CANNOT_STORE));
-              fail(KeyExchange.words(failure));
+              fail(DirectHandshake.words(failure));
             });
   }
 
@@ -168,7 +168,7 @@ final class ReceivingFile {
   private void unwritable(Throwable failure) {
     if (!over) {
       session.control(new Cancel(id(), Reason.CANNOT_STORE));
-      fail("it cannot be written: " + KeyExchange.words(failure));
+      fail("it cannot be written: " + DirectHandshake.words(failure));
     }
   }
 

@@ -117,7 +117,9 @@ final class SendingFile {
     }
     byte[] bytes = piece.getBytes();
     digest.update(bytes);
-    session.control(new Data(id(), bytes)).onFailure(failure -> fail(KeyExchange.words(failure)));
+    session
+        .control(new Data(id(), bytes))
+        .onFailure(failure -> fail(DirectHandshake.words(failure)));
     long before = position;
     position += bytes.length;
     ReceivingFile.progress(before, position, offer.size())
@@ -128,7 +130,7 @@ final class SendingFile {
 
   private void unreadable(Throwable failure) {
     session.control(new Cancel(id(), Reason.CANNOT_STORE));
-    fail("it cannot be read: " + KeyExchange.words(failure));
+    fail("it cannot be read: " + DirectHandshake.words(failure));
   }
 
   /** The other side has received the whole file. */

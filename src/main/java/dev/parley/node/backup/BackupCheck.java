@@ -23,7 +23,7 @@ public final class BackupCheck {
   private final Map<Object, Listed> sound = new HashMap<>();
 
   /** What is wrong with a backup, one sentence for each file; empty if it is sound. */
-  public List<String> problems(Backup backup, Progress progress) {
+  public List<String> problems(Backup backup, BackupProgress progress) {
     Manifest manifest;
     try {
       manifest = backup.manifest();

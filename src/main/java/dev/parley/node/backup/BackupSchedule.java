@@ -107,7 +107,7 @@ public final class BackupSchedule {
   }
 
   private void backUp() {
-    BackupJob.Result result = job.run(options.keep(), Progress.NONE);
+    BackupJob.Result result = job.run(options.keep(), BackupProgress.NONE);
     newest = result.manifest().time();
     LOG.info(
         "made the backup {}: {}, of which {} are new",

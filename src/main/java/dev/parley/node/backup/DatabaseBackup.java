@@ -22,13 +22,13 @@ final class DatabaseBackup {
 
   private final String name;
   private final Path directory;
-  private final Draft draft;
+  private final UnfinishedBackup draft;
   private final Transfer transfer;
 
   /** The tables that are in the draft. */
   private final Set<String> tables = new HashSet<>();
 
-  DatabaseBackup(String name, Path directory, Draft draft, Transfer transfer) {
+  DatabaseBackup(String name, Path directory, UnfinishedBackup draft, Transfer transfer) {
     this.name = name;
     this.directory = directory;
     this.draft = draft;

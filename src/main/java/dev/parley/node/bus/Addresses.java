@@ -18,7 +18,7 @@ import dev.parley.protocol.NodeId;
  * @param filesChanged where the writer publishes {@link FilesChanged}
  * @param files takes {@code FileRequest}s
  * @param filesWanted where {@code FileWanted} is published
- * @param roster where the writer publishes the {@link Roster}
+ * @param roster where the writer publishes the {@link RosterSummary}
  * @param events takes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
  * @param integrity takes {@link StoreCondition.CheckTables}

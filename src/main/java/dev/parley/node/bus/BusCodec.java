@@ -55,7 +55,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           GroupOpsPage.class,
           Invitation.Page.class,
           Invitation.Offer.class,
-          Roster.class,
+          RosterSummary.class,
           RosterQuery.Ops.class,
           Standing.Page.class,
           OptionalAnswer.Kind.class,

@@ -100,7 +100,7 @@ public sealed interface Query
    */
   record InvitationOf(Address key, Bytes group) implements Query {}
 
-  /** The roster of the node's network, answered by {@link Roster}. */
+  /** The roster of the node's network, answered by {@link RosterSummary}. */
   record CurrentRoster() implements Query {}
 
   /** What these keys are in the roster, answered by {@link Standing.Page}. */

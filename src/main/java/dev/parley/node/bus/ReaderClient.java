@@ -93,7 +93,7 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  public Future<Roster> roster() {
+  public Future<RosterSummary> roster() {
     return ask(new Query.CurrentRoster());
   }
 

@@ -6,8 +6,8 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.util.function.Consumer;
 
 /**
- * Follows the {@link Roster} for one context. It listens to the writer, and also asks the store
- * regularly: in a cluster the store may start later, and a published message can be lost.
+ * Follows the {@link RosterSummary} for one context. It listens to the writer, and also asks the
+ * store regularly: in a cluster the store may start later, and a published message can be lost.
  */
 public final class RosterWatch {
 
@@ -15,15 +15,15 @@ public final class RosterWatch {
 
   private final Vertx vertx;
   private final ReaderClient reader;
-  private final Consumer<Roster> onChange;
-  private final MessageConsumer<Roster> consumer;
+  private final Consumer<RosterSummary> onChange;
+  private final MessageConsumer<RosterSummary> consumer;
   private final long timer;
-  private volatile Roster current;
+  private volatile RosterSummary current;
 
   /**
    * @param onChange is called with each newer roster, on the context of this call
    */
-  public RosterWatch(Vertx vertx, Addresses addresses, Consumer<Roster> onChange) {
+  public RosterWatch(Vertx vertx, Addresses addresses, Consumer<RosterSummary> onChange) {
     this.vertx = vertx;
     this.reader = new ReaderClient(vertx, addresses, 1_000);
     this.onChange = onChange;
@@ -32,16 +32,16 @@ public final class RosterWatch {
   }
 
   /** The newest known roster; null until the store has answered. Any thread may call it. */
-  public Roster current() {
+  public RosterSummary current() {
     return current;
   }
 
   /** Asks the store. Call it once at the start. */
-  public Future<Roster> refresh() {
+  public Future<RosterSummary> refresh() {
     return reader.roster().map(this::take);
   }
 
-  private Roster take(Roster roster) {
+  private RosterSummary take(RosterSummary roster) {
     if (current == null || roster.version() > current.version()) {
       current = roster;
       onChange.accept(roster);

@@ -31,13 +31,13 @@ public final class ExportReader {
   public ExportReader(InputStream in) throws IOException {
     lines = new LineReader(in);
     long format;
-    Fields header;
+    LineFields header;
     try {
       byte[] line = lines.next();
       if (line == null) {
         throw new Malformed("it is missing");
       }
-      header = Fields.parse(line);
+      header = LineFields.parse(line);
       header.oneOf(RecordLine.TYPE, new String[] {ExportWriter.HEADER});
       format = header.number("format");
       network = header.has("network") ? header.parsed("network", Hash::parse) : null;
@@ -71,7 +71,7 @@ public final class ExportReader {
         defect = "the file is truncated: no end line follows line " + lines.number();
         return null;
       }
-      Fields fields = Fields.parse(line);
+      LineFields fields = LineFields.parse(line);
       String type = fields.text(RecordLine.TYPE);
       if (type.equals(ExportWriter.END)) {
         defect = checkEnd(fields.number("records"), fields.text("sha256"));

@@ -100,11 +100,11 @@ public final class RecordLine {
    * @throws Malformed if its sizes or ids are wrong. The signature is not checked
    */
   public static SignedRecord decode(Domain domain, byte[] json) {
-    return decode(domain.kind(), Fields.parse(json));
+    return decode(domain.kind(), LineFields.parse(json));
   }
 
   /** Reads a record and checks its sizes and ids, but not its signature. */
-  static SignedRecord decode(String type, Fields in) {
+  static SignedRecord decode(String type, LineFields in) {
     Domain domain = Domain.ofKind(type);
     Signed signed =
         new Signed(
@@ -126,7 +126,7 @@ public final class RecordLine {
     return record;
   }
 
-  private static Message readMessage(Fields in, Signed signed) {
+  private static Message readMessage(LineFields in, Signed signed) {
     return Message.checked(
         chat(in),
         in.oneOf("kind", ChatKind.values()),
@@ -141,7 +141,7 @@ public final class RecordLine {
         signed);
   }
 
-  private static FileRecord readFile(Fields in, Signed signed) {
+  private static FileRecord readFile(LineFields in, Signed signed) {
     return FileRecord.of(
         chat(in),
         in.oneOf("kind", ChatKind.values()),
@@ -151,7 +151,7 @@ public final class RecordLine {
         signed);
   }
 
-  private static MemberOp readOp(Fields in, Signed signed) {
+  private static MemberOp readOp(LineFields in, Signed signed) {
     return MemberOp.of(
         chat(in),
         in.parsed("target", Address::parse),
@@ -165,18 +165,18 @@ public final class RecordLine {
         signed);
   }
 
-  private static SignedRecord withId(Fields in, String name, SignedRecord record) {
+  private static SignedRecord withId(LineFields in, String name, SignedRecord record) {
     if (!in.parsed(name, Hash::parse).equals(record.key())) {
       throw new Malformed(name, "does not match the rest of the line");
     }
     return record;
   }
 
-  private static Hash chat(Fields in) {
+  private static Hash chat(LineFields in) {
     return in.parsed("chat_id", Hash::parse);
   }
 
-  private static Bytes base64(Fields in, String name) {
+  private static Bytes base64(LineFields in, String name) {
     return Bytes.of(in.parsed(name, Base64.getDecoder()::decode));
   }
 }

@@ -8,7 +8,7 @@ import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.WriterClient;
 import dev.parley.node.bus.events.SignalClient;
 import dev.parley.node.bus.files.FilesClient;
-import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.api.CompareApi;
 import dev.parley.node.http.api.FileRecordsApi;
 import dev.parley.node.http.api.GroupKindCache;
@@ -45,7 +45,7 @@ import dev.parley.node.http.network.InvitationsApi;
 import dev.parley.node.http.network.JoinApi;
 import dev.parley.node.http.network.Members;
 import dev.parley.node.http.network.NetworkApi;
-import dev.parley.node.http.network.NodeList;
+import dev.parley.node.http.network.NodeDirectory;
 import dev.parley.node.http.network.NodeOrigins;
 import dev.parley.node.http.network.PrivateEntrance;
 import dev.parley.node.http.network.RosterVerticle;
@@ -275,7 +275,7 @@ final class ApiFactory {
         new NodeStatus.Source(
             node,
             new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES),
-            new NetworkClient(vertx, addresses, System::nanoTime)),
+            new P2pClient(vertx, addresses, System::nanoTime)),
         user -> push.subscriptions().seen(user, clock.millis()));
   }
 
@@ -294,7 +294,7 @@ final class ApiFactory {
   private RequestPipeline api(EventStreams streams, boolean isLocal, boolean redirectsLocalhost) {
     // Most calls have one query at a time.
     ReaderClient reader = new ReaderClient(vertx, addresses, 2 * limitsPerLoop.inFlight());
-    NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
+    P2pClient network = new P2pClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     addRecords(actions, reader, network);
     new SignalsApi(authenticator, new SignalClient(vertx, addresses)).addTo(actions);
@@ -361,7 +361,7 @@ final class ApiFactory {
   /** Creates the metrics and the probes for the caller's event loop. */
   RequestPipeline monitoring() {
     ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
-    NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
+    P2pClient network = new P2pClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves).addTo(actions);
     Cors cors = new Cors(options.corsOrigins(), origin -> false, request -> options.isLocal());
@@ -373,7 +373,7 @@ final class ApiFactory {
 
   /** Adds the endpoints that read and write records. */
   private void addRecords(
-      Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader, NetworkClient network) {
+      Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader, P2pClient network) {
     int inFlight = limitsPerLoop.inFlight();
     // A batch of ops has many records.
     int opRecords = 10 * OpsBody.MAX_OPS;
@@ -400,7 +400,7 @@ final class ApiFactory {
         new GroupOpsApi(
             vertx, authenticator, writer, undoing, submitter, replays, successors, clock);
     ops.addTo(actions);
-    NodeList nodes = new NodeList(reader, network, self, clock);
+    NodeDirectory nodes = new NodeDirectory(reader, network, self, clock);
     new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
     new JoinApi(authenticator, reader, ops, members, entranceOptions.joins(), isPrivate)
         .addTo(actions);

@@ -1,7 +1,7 @@
 package dev.parley.node.http;
 
 import dev.parley.node.http.api.OtherNode;
-import dev.parley.node.http.events.StreamLimits;
+import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.pool.PoolOptions;
 import dev.parley.node.http.push.PushOptions;
 import dev.parley.node.http.server.HttpLimits;
@@ -44,7 +44,7 @@ public record HttpOptions(
     int port,
     int instances,
     HttpLimits limits,
-    StreamLimits streams,
+    EventStreamLimits streams,
     RateLimit perAddress,
     RateLimit perIp,
     long ipBytesPerDay,
@@ -87,7 +87,7 @@ public record HttpOptions(
         3000,
         instancesByDefault(),
         HttpLimits.defaults(),
-        StreamLimits.defaults(),
+        EventStreamLimits.defaults(),
         new RateLimit(200, 1_000),
         new RateLimit(2_000, 10_000),
         200_000_000,
@@ -189,7 +189,7 @@ public record HttpOptions(
     int port = port();
     int instances = instances();
     HttpLimits limits = limits();
-    StreamLimits streams = streams();
+    EventStreamLimits streams = streams();
     RateLimit perAddress = perAddress();
     RateLimit perIp = perIp();
     long ipBytesPerDay = ipBytesPerDay();

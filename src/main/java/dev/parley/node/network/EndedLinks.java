@@ -6,9 +6,9 @@ import dev.parley.client.ManyJoinsException;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Roster;
-import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -31,14 +31,14 @@ final class EndedLinks {
   private final ThisNode node;
   private final Hash network;
   private final ReaderClient reader;
-  private final NetworkClient peers;
+  private final P2pClient peers;
   private final JoinBudget budget = new JoinBudget();
 
   EndedLinks(ThisNode node, Hash network) {
     this.node = node;
     this.network = network;
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
-    peers = new NetworkClient(node.vertx(), node.addresses(), System::nanoTime);
+    peers = new P2pClient(node.vertx(), node.addresses(), System::nanoTime);
   }
 
   /** Does nothing without the root key. */
@@ -56,7 +56,7 @@ final class EndedLinks {
   }
 
   /** A node that is catching up or cut off may lack joins, which its revocation would make void. */
-  private static boolean isInSync(Roster roster, NetworkState state) {
+  private static boolean isInSync(RosterSummary roster, NetworkState state) {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 

@@ -2,7 +2,7 @@ package dev.parley.node.network;
 
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.RosterWatch;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.WriterClient;
@@ -53,7 +53,7 @@ public final class MembershipVerticle extends VerticleBase {
     return watch == null ? Future.succeededFuture() : watch.close();
   }
 
-  private void rosterChanged(Roster roster) {
+  private void rosterChanged(RosterSummary roster) {
     retiredAdmins.check();
     appointAdmins();
   }

@@ -30,7 +30,7 @@ public final class Peers {
   private final RecordGossip gossip;
   private final Sync sync;
   private final RecordVerifier verifier;
-  private final Contacts contacts;
+  private final LastSeenPeers contacts;
 
   private Peers(Host host, PubSub pubsub, RecordGossip gossip, Sync sync, RecordVerifier verifier) {
     this.host = host;
@@ -38,7 +38,7 @@ public final class Peers {
     this.gossip = gossip;
     this.sync = sync;
     this.verifier = verifier;
-    this.contacts = new Contacts(host, verifier);
+    this.contacts = new LastSeenPeers(host, verifier);
   }
 
   /** Must be called before the host listens: peers ask once which protocols it supports. */

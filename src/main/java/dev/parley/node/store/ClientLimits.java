@@ -3,7 +3,7 @@ package dev.parley.node.store;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.db.StoreOptions;
@@ -86,7 +86,7 @@ final class ClientLimits {
   }
 
   /** The length of the largest file before encryption; 0 for no limit. */
-  static long largestFile(Roster network, StoreOptions options) {
+  static long largestFile(RosterSummary network, StoreOptions options) {
     return network.id() == null ? options.files().largest() : network.settings().largestFile();
   }
 
@@ -101,7 +101,7 @@ final class ClientLimits {
    * @param sender whose daily allowances pay for it; null for those of its author
    */
   Refusal check(SignedRecord record, Address sender) throws RocksDBException {
-    Roster network = roster.current();
+    RosterSummary network = roster.current();
     long fileBytes = 0;
     if (record instanceof FileRecord file) {
       FileRecord first = files.first(file.ref(), batch);

@@ -2,8 +2,8 @@ package dev.parley.node.store;
 
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.StoreCondition;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.TableFile;
 import dev.parley.node.store.db.Upgrade;
@@ -50,7 +50,7 @@ public final class IntegrityVerticle extends VerticleBase {
   private final long startedMs;
   private final long firstRoundMs;
   private final Queue<String> tables = new ArrayDeque<>();
-  private NetworkClient network;
+  private P2pClient network;
   private long nextRound;
   private long roundStartedMs;
   private int roundTables;
@@ -77,7 +77,7 @@ public final class IntegrityVerticle extends VerticleBase {
   public Future<?> start() {
     nextRound = vertx.setTimer(firstRoundMs, timer -> begin());
     if (addresses != null && !database.damage().isComplete()) {
-      network = new NetworkClient(vertx, addresses, System::nanoTime);
+      network = new P2pClient(vertx, addresses, System::nanoTime);
       vertx.setPeriodic(PEERS_MS, this::askPeers);
     }
     return addresses == null

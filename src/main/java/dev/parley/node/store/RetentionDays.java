@@ -1,6 +1,6 @@
 package dev.parley.node.store;
 
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.rows.Keys;
@@ -73,7 +73,7 @@ final class RetentionDays {
   }
 
   /** Call it at the start, and after each change of the roster. */
-  void update(Roster roster) {
+  void update(RosterSummary roster) {
     if (roster.root() != null) {
       NetworkSettings settings = roster.settings();
       long days = domain == Domain.FILES ? settings.fileDays() : settings.messageDays();

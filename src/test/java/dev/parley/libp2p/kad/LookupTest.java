@@ -104,7 +104,7 @@ class LookupTest {
   void at_its_deadline_a_lookup_ends_with_those_that_answered() {
     Swarm swarm = new Swarm(11, 300);
     byte[] name = Peers.random(swarm.random).bytes();
-    List<Contact> known = known(swarm, swarm.peers.get(0), name);
+    List<TableEntry> known = known(swarm, swarm.peers.get(0), name);
     List<PeerId> alive = known.subList(0, 3).stream().map(contact -> contact.peer).toList();
     swarm.dead.addAll(swarm.peers);
     swarm.dead.removeAll(alive);
@@ -132,7 +132,7 @@ class LookupTest {
     assertThat(found).hasSize(7);
   }
 
-  private static List<Contact> known(Swarm swarm, PeerId from, byte[] name) {
+  private static List<TableEntry> known(Swarm swarm, PeerId from, byte[] name) {
     return swarm.table(from).closest(KademliaKey.of(name), Swarm.K, contact -> true);
   }
 }

@@ -48,7 +48,7 @@ class AttachmentsBackupTest {
   }
 
   private Result backUp() {
-    return job.run(BackupJob.KEEP_AS_BEFORE, Progress.NONE);
+    return job.run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE);
   }
 
   private static FileDirectory filesOf(Result result) {
@@ -56,11 +56,11 @@ class AttachmentsBackupTest {
   }
 
   private static List<String> problems(Result result) {
-    return new BackupCheck().problems(result.backup(), Progress.NONE);
+    return new BackupCheck().problems(result.backup(), BackupProgress.NONE);
   }
 
   private FileStore restore(Result result) {
-    Restore.run(result.backup(), directory.resolve("restored"), Progress.NONE);
+    Restore.run(result.backup(), directory.resolve("restored"), BackupProgress.NONE);
     return records.storeIn(FileDirectory.in(directory.resolve("restored")));
   }
 

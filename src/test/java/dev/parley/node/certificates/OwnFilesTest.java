@@ -125,7 +125,7 @@ class OwnFilesTest {
   @Test
   void the_end_of_a_certificate_is_announced() {
     served.set(TestCertificate.of(NAME).certified());
-    Expiry expiry = new Expiry(served, NAME, clock);
+    CertificateExpiry expiry = new CertificateExpiry(served, NAME, clock);
     clock.advance(Duration.ofDays(75));
     assertThat(expiry.warning()).isNull();
     clock.advance(Duration.ofDays(2));

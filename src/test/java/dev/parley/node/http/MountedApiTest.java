@@ -8,7 +8,7 @@ import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
 import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.events.StreamLimits;
+import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
@@ -288,9 +288,9 @@ class MountedApiTest {
   @Test
   void an_unread_http2_stream_is_reset_and_the_connection_goes_on() {
     node.close();
-    StreamLimits impatient =
+    EventStreamLimits impatient =
         Copy.with(
-            StreamLimits.defaults(),
+            EventStreamLimits.defaults(),
             "heartbeat",
             Duration.ofMillis(500),
             "stall",

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.monitor.Problem;
 import dev.parley.node.http.pages.Article;
+import dev.parley.node.http.pages.DocsLocation;
 import dev.parley.node.http.pages.Documentation;
-import dev.parley.node.http.pages.Target;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -149,7 +149,7 @@ class PagesTest {
   @Test
   void every_anchor_of_the_documentation_has_a_target() {
     Pattern anchor = Pattern.compile("href=\"(?:[./]+(/docs[^\"#]*))?#([^\"]+)\"");
-    for (Article article : Documentation.load(Target.NODE)) {
+    for (Article article : Documentation.load(DocsLocation.NODE)) {
       Matcher links = anchor.matcher(article.html());
       while (links.find()) {
         String target = links.group(1) == null ? article.html() : get(links.group(1)).body();
@@ -174,7 +174,7 @@ class PagesTest {
     String index = get("/docs-search.js").body();
 
     assertThat(index).hasSizeLessThan(1_000_000).startsWith("parleySearch([");
-    assertThat(Documentation.load(Target.NODE))
+    assertThat(Documentation.load(DocsLocation.NODE))
         .allMatch(article -> index.contains("\"" + article.title() + "\""));
   }
 

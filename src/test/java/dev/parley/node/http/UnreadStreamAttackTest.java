@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.node.http.events.StreamLimits;
+import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -33,7 +33,11 @@ class UnreadStreamAttackTest {
                 .withLimits(HttpLimits.defaults().withMemoryBytes(memory)),
             "streams",
             Copy.with(
-                StreamLimits.defaults(), "heartbeat", Duration.ofMillis(500), "stall", stall)));
+                EventStreamLimits.defaults(),
+                "heartbeat",
+                Duration.ofMillis(500),
+                "stall",
+                stall)));
   }
 
   private Message[] messages(int count, int textBytes) {

@@ -4,8 +4,8 @@ import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.monitor.NetworkJson;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.monitor.RecentAnswer;
@@ -39,7 +39,7 @@ public final class NodeApi {
   private final boolean showPeers;
   private final List<OtherNode> others;
   private final Siblings siblings;
-  private final NetworkClient network;
+  private final P2pClient network;
   private final RecentAnswer<List<Warning>> warnings;
   private final RecentAnswer<StoreCondition.Limits> storeLimits;
   private NetworkState cachedState;
@@ -63,7 +63,7 @@ public final class NodeApi {
       Siblings siblings,
       Predicate<Credentials> isOperator,
       Authenticator authenticator,
-      NetworkClient network,
+      P2pClient network,
       ReaderClient reader) {
     this.node = node;
     this.access = access;

@@ -10,8 +10,8 @@ import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -83,7 +83,7 @@ public final class OwnWrites implements Entrance {
   private final Authenticator authenticator;
   private final ClientIp clientIp;
   private final ReaderClient reader;
-  private final NetworkClient network;
+  private final P2pClient network;
   private final Function<Address, Future<Boolean>> isStranger;
   private final Entrance next;
   private final Map<Object, Integer> waitingByIp = new HashMap<>();
@@ -103,7 +103,7 @@ public final class OwnWrites implements Entrance {
       Authenticator authenticator,
       ClientIp clientIp,
       ReaderClient reader,
-      NetworkClient network,
+      P2pClient network,
       Function<Address, Future<Boolean>> isStranger,
       Entrance next) {
     this.vertx = vertx;

@@ -6,7 +6,7 @@ import dev.parley.node.bus.Preview;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.JsonReader;
@@ -41,13 +41,13 @@ public final class UsersApi {
 
   private final Authenticator authenticator;
   private final ReaderClient reader;
-  private final NetworkClient network;
+  private final P2pClient network;
   private final RecordSubmitter submitter;
 
   public UsersApi(
       Authenticator authenticator,
       ReaderClient reader,
-      NetworkClient network,
+      P2pClient network,
       RecordSubmitter submitter) {
     this.authenticator = authenticator;
     this.reader = reader;

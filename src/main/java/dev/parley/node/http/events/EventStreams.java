@@ -50,14 +50,14 @@ public final class EventStreams {
   /** How long a client may take to receive the {@code end} event. */
   private final long endTimeoutMs;
 
-  private final Map<Long, EventStream> open = new HashMap<>();
+  private final Map<Long, ServerSentEvents> open = new HashMap<>();
   private final FanOut fanOut;
 
   /** Streams that wait for a page. */
-  private final Deque<EventStream> waiting = new ArrayDeque<>();
+  private final Deque<ServerSentEvents> waiting = new ArrayDeque<>();
 
   /** Streams whose last read failed. They are retried at the next tick. */
-  private final List<EventStream> failed = new ArrayList<>();
+  private final List<ServerSentEvents> failed = new ArrayList<>();
 
   /** Null until the first stream is read. */
   private NodeStatus status;
@@ -85,7 +85,7 @@ public final class EventStreams {
   public EventStreams(
       Vertx vertx,
       Addresses addresses,
-      StreamLimits limits,
+      EventStreamLimits limits,
       long memoryBytes,
       StreamQuota quota,
       StreamMetrics metrics,
@@ -129,7 +129,7 @@ public final class EventStreams {
    * @param cursor the client's last position; null to begin with the next event
    */
   void open(HttpExchange exchange, Object ip, Address user, String cursor) {
-    EventStream stream = new EventStream(this, exchange, user, cursor);
+    ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor);
     stream.place(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
     // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
@@ -171,19 +171,19 @@ public final class EventStreams {
   }
 
   /** Queues a stream for reading its next page. */
-  void read(EventStream stream) {
+  void read(ServerSentEvents stream) {
     waiting.add(stream);
     serve();
   }
 
   /** Closes a stream in the feed, and gives it a new number. */
-  void renumber(EventStream stream) {
+  void renumber(ServerSentEvents stream) {
     feed.close(stream.number());
     open.remove(stream.number());
     add(stream);
   }
 
-  void remove(EventStream stream, StreamQuota.Slot place) {
+  void remove(ServerSentEvents stream, StreamQuota.Slot place) {
     feed.close(stream.number());
     open.remove(stream.number());
     quota.free(place);
@@ -194,18 +194,18 @@ public final class EventStreams {
     response.end(last, vertx, endTimeoutMs);
   }
 
-  private void add(EventStream stream) {
+  private void add(ServerSentEvents stream) {
     stream.number(++lastNumber);
     open.put(lastNumber, stream);
   }
 
-  private List<EventStream> all() {
+  private List<ServerSentEvents> all() {
     return List.copyOf(open.values());
   }
 
   private void serve() {
     for (int left = Math.min(MAX_TRIED, waiting.size()); left > 0 && reads < MAX_READS; left--) {
-      EventStream stream = waiting.poll();
+      ServerSentEvents stream = waiting.poll();
       if (stream.isReading()) {
         if (stream.takeMemory()) {
           ask(stream);
@@ -216,7 +216,7 @@ public final class EventStreams {
     }
   }
 
-  private void ask(EventStream stream) {
+  private void ask(ServerSentEvents stream) {
     reads++;
     long number = stream.number();
     // The first page begins with the state of the node.
@@ -247,7 +247,7 @@ public final class EventStreams {
     }
   }
 
-  private void answered(EventStream stream, long number, AsyncResult<EventPage> answer) {
+  private void answered(ServerSentEvents stream, long number, AsyncResult<EventPage> answer) {
     if (answer.succeeded()) {
       checkSession(answer.result().session());
     }
@@ -268,7 +268,7 @@ public final class EventStreams {
     }
     received = events.number();
     for (long number : events.evicted()) {
-      EventStream stream = open.get(number);
+      ServerSentEvents stream = open.get(number);
       if (stream != null) {
         stream.end(End.LIMIT);
       }
@@ -279,7 +279,7 @@ public final class EventStreams {
   private void tick() {
     waiting.addAll(failed);
     failed.clear();
-    for (EventStream stream : all()) {
+    for (ServerSentEvents stream : all()) {
       int spread = (int) (stream.number() % SPREAD_TICKS);
       stream.tell(status, HEARTBEAT_TICKS);
       stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
@@ -304,7 +304,7 @@ public final class EventStreams {
       received = expected;
     } else if (received == answer.sent() && fanOut.isDone()) {
       open.values().stream()
-          .filter(EventStream::isLive)
+          .filter(ServerSentEvents::isLive)
           .forEach(stream -> stream.reached(answer.cursor()));
     }
     expected = answer.sent();
@@ -321,6 +321,6 @@ public final class EventStreams {
   }
 
   private void readAllAgain() {
-    all().stream().filter(EventStream::isLive).forEach(EventStream::readAgain);
+    all().stream().filter(ServerSentEvents::isLive).forEach(ServerSentEvents::readAgain);
   }
 }

@@ -37,7 +37,7 @@ public final class EventsApi {
     authenticator.requireRequest(call);
     String cursor = cursor(call);
     if (HttpMethod.HEAD.equals(call.request().method())) {
-      EventStream.putHeaders(call.response());
+      ServerSentEvents.putHeaders(call.response());
       call.end(200, null);
       return;
     }

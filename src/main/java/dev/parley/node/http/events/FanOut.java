@@ -19,7 +19,7 @@ final class FanOut {
   private static final int MAX_WRITES = 250;
 
   private final Vertx vertx;
-  private final Map<Long, EventStream> streams;
+  private final Map<Long, ServerSentEvents> streams;
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private Delivery delivery;
 
@@ -36,7 +36,7 @@ final class FanOut {
   /**
    * @param streams all open streams by number
    */
-  FanOut(Vertx vertx, Map<Long, EventStream> streams) {
+  FanOut(Vertx vertx, Map<Long, ServerSentEvents> streams) {
     this.vertx = vertx;
     this.streams = streams;
   }
@@ -75,7 +75,7 @@ final class FanOut {
     }
   }
 
-  private void write(EventStream stream) {
+  private void write(ServerSentEvents stream) {
     // The stream may have ended, or switched back to pages under a new number.
     if (stream == null || !stream.isLive()) {
       return;

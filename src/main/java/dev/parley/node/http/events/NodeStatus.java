@@ -2,8 +2,8 @@ package dev.parley.node.http.events;
 
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.monitor.RecentAnswer;
 import dev.parley.protocol.Domain;
@@ -46,11 +46,11 @@ public record NodeStatus(
   /** Asks the store and the network, at most once a second. For one context. */
   public static final class Source {
     private final NodeDescription node;
-    private final NetworkClient network;
+    private final P2pClient network;
     private final RecentAnswer<StoreCondition.Limits> limits;
     private final RecentAnswer<Long> newestMessage;
 
-    public Source(NodeDescription node, ReaderClient reader, NetworkClient network) {
+    public Source(NodeDescription node, ReaderClient reader, P2pClient network) {
       this.node = node;
       this.network = network;
       this.limits =

@@ -39,7 +39,7 @@ public final class StreamQuota {
     }
   }
 
-  public StreamQuota(StreamLimits limits, int connections) {
+  public StreamQuota(EventStreamLimits limits, int connections) {
     this.perUser = limits.perUser();
     this.perIp = limits.perIp();
     this.max = Math.max(1, connections / 4 * 3);

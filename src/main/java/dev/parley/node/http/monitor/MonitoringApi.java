@@ -7,8 +7,8 @@ import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.files.FilesClient;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -35,7 +35,7 @@ public final class MonitoringApi {
   private final NodeDescription node;
   private final MetricsScraper scraper;
   private final ReaderClient reader;
-  private final NetworkClient network;
+  private final P2pClient network;
   private final FilesClient files;
   private final BooleanSupplier serves;
 
@@ -47,7 +47,7 @@ public final class MonitoringApi {
       NodeDescription node,
       MetricsScraper scraper,
       ReaderClient reader,
-      NetworkClient network,
+      P2pClient network,
       BooleanSupplier serves) {
     this.vertx = vertx;
     this.node = node;

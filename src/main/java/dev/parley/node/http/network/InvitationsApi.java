@@ -40,10 +40,10 @@ public final class InvitationsApi {
   private final Authenticator authenticator;
   private final ReaderClient reader;
   private final Inviters inviters;
-  private final NodeList nodes;
+  private final NodeDirectory nodes;
 
   public InvitationsApi(
-      Authenticator authenticator, ReaderClient reader, Members members, NodeList nodes) {
+      Authenticator authenticator, ReaderClient reader, Members members, NodeDirectory nodes) {
     this.authenticator = authenticator;
     this.reader = reader;
     this.inviters = new Inviters(reader, members);

@@ -3,7 +3,7 @@ package dev.parley.node.http.network;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
@@ -26,9 +26,9 @@ public final class Members {
   private final Address node;
   private final Siblings siblings;
 
-  private record State(Roster roster, boolean hasNode) {}
+  private record State(RosterSummary roster, boolean hasNode) {}
 
-  private volatile State state = new State(Roster.NONE, false);
+  private volatile State state = new State(RosterSummary.NONE, false);
 
   /**
    * @param node the address of this node
@@ -39,8 +39,8 @@ public final class Members {
     this.node = node;
   }
 
-  /** The newest known roster; {@link Roster#NONE} until the store has answered. */
-  Roster roster() {
+  /** The newest known roster; {@link RosterSummary#NONE} until the store has answered. */
+  RosterSummary roster() {
     return state.roster();
   }
 
@@ -55,9 +55,9 @@ public final class Members {
     return now.roster().root() != null && !now.hasNode();
   }
 
-  synchronized void update(Roster roster) {
+  synchronized void update(RosterSummary roster) {
     if (state.roster().id() == null || roster.version() > state.roster().version()) {
-      siblings.replace(roster.nodes().stream().map(Roster.Node::address).toList());
+      siblings.replace(roster.nodes().stream().map(RosterSummary.Node::address).toList());
       state = new State(roster, roster.node(node) != null);
     }
   }

@@ -1,7 +1,7 @@
 package dev.parley.node.http.network;
 
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -21,9 +21,9 @@ public final class NetworkApi {
 
   private final Authenticator authenticator;
   private final ReaderClient reader;
-  private final NodeList nodes;
+  private final NodeDirectory nodes;
 
-  public NetworkApi(Authenticator authenticator, ReaderClient reader, NodeList nodes) {
+  public NetworkApi(Authenticator authenticator, ReaderClient reader, NodeDirectory nodes) {
     this.authenticator = authenticator;
     this.reader = reader;
     this.nodes = nodes;
@@ -51,7 +51,7 @@ public final class NetworkApi {
     authenticator.requireRequest(call);
     call.query();
     Address user = call.credentials().user();
-    Future<Roster> roster = reader.roster();
+    Future<RosterSummary> roster = reader.roster();
     Future<Consumer<JsonWriter>> list = roster.compose(nodes::of);
     Future<List<Standing>> standing = reader.standings(List.of(user));
     Future<Long> stored = reader.storedBy(user);
@@ -65,7 +65,7 @@ public final class NetworkApi {
         });
   }
 
-  private static JsonWriter json(Roster roster) {
+  private static JsonWriter json(RosterSummary roster) {
     JsonWriter json = new JsonWriter(512 + 384 * roster.nodes().size()).object();
     json.field("id", roster.id()).field("name", roster.name());
     json.field("root", roster.root()).field("people", roster.people());

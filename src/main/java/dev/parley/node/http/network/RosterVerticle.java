@@ -2,7 +2,7 @@ package dev.parley.node.http.network;
 
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.RosterWatch;
 import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.http.pool.Readiness;
@@ -77,10 +77,10 @@ public final class RosterVerticle extends VerticleBase {
     return watch.close();
   }
 
-  private void changed(Roster roster) {
+  private void changed(RosterSummary roster) {
     members.update(roster);
     List<Address> before = nodes;
-    nodes = members.roster().nodes().stream().map(Roster.Node::address).toList();
+    nodes = members.roster().nodes().stream().map(RosterSummary.Node::address).toList();
     if (!nodes.containsAll(before)) {
       endStreamsAtMs = clock.millis() + REPLAY_MS;
     }

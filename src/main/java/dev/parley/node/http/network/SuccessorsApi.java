@@ -5,8 +5,8 @@ import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Roster;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.WriterClient;
 import dev.parley.node.http.api.RecordJsonWriter;
@@ -159,11 +159,11 @@ public final class SuccessorsApi implements Successors {
   }
 
   /** The invitation's key is new for each attempt, and nobody else ever has it. */
-  private Future<Void> invite(Roster roster, MemberOp leave, Address successor) {
+  private Future<Void> invite(RosterSummary roster, MemberOp leave, Address successor) {
     if (!leave.chat().equals(roster.id())) {
       return Future.succeededFuture();
     }
-    Roster.Node self = roster.node(key.address());
+    RosterSummary.Node self = roster.node(key.address());
     if (self == null) {
       return Future.failedFuture(
           Refusal.UNAVAILABLE.toException("the roster does not list this node"));
@@ -183,7 +183,7 @@ public final class SuccessorsApi implements Successors {
   }
 
   private MemberOp add(
-      SigningKey author, Roster roster, Hash prev, Address target, Role role, Terms terms) {
+      SigningKey author, RosterSummary roster, Hash prev, Address target, Role role, Terms terms) {
     int version = SigningString.PLAIN;
     long ts = clock.millis();
     Signed unsigned = new Signed(author.address(), ts, id, version, null, 0);

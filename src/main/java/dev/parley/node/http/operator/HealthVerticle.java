@@ -5,8 +5,8 @@ import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.files.FilesClient;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.monitor.HealthMonitor;
 import dev.parley.node.http.monitor.MetricsScraper;
 import dev.parley.node.http.monitor.NodeDescription;
@@ -50,7 +50,7 @@ public final class HealthVerticle extends VerticleBase {
   private final long startedMs;
   private ReaderClient reader;
   private FilesClient files;
-  private NetworkClient network;
+  private P2pClient network;
   private Future<HealthMonitor> refreshing = Future.succeededFuture();
 
   public HealthVerticle(
@@ -75,7 +75,7 @@ public final class HealthVerticle extends VerticleBase {
   public Future<?> start() {
     reader = new ReaderClient(vertx, node.addresses(), MAX_QUERIES);
     files = new FilesClient(vertx, node.addresses(), MAX_QUERIES);
-    network = new NetworkClient(vertx, node.addresses(), System::nanoTime);
+    network = new P2pClient(vertx, node.addresses(), System::nanoTime);
     vertx.setPeriodic(PERIOD_MS, timer -> refresh());
     return vertx
         .eventBus()

@@ -6,8 +6,8 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Storage;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -35,13 +35,10 @@ public final class StorageApi {
   private final Authenticator authenticator;
   private final Operators operators;
   private final ReaderClient reader;
-  private final NetworkClient network;
+  private final P2pClient network;
 
   public StorageApi(
-      Authenticator authenticator,
-      Operators operators,
-      ReaderClient reader,
-      NetworkClient network) {
+      Authenticator authenticator, Operators operators, ReaderClient reader, P2pClient network) {
     this.authenticator = authenticator;
     this.operators = operators;
     this.reader = reader;

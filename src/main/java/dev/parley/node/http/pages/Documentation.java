@@ -20,7 +20,7 @@ public final class Documentation {
   private Documentation() {}
 
   /** Reads and renders all pages, which takes a few tenths of a second. */
-  public static List<Article> load(Target target) {
+  public static List<Article> load(DocsLocation target) {
     Map<String, GeneratedSection> generated =
         ServiceLoader.load(GeneratedSection.class, Documentation.class.getClassLoader()).stream()
             .map(ServiceLoader.Provider::get)

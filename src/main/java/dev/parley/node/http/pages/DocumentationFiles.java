@@ -23,15 +23,15 @@ public final class DocumentationFiles {
    * @return the number of pages
    */
   public static int write(Path directory) throws IOException {
-    List<Article> articles = Documentation.load(Target.FILES);
+    List<Article> articles = Documentation.load(DocsLocation.FILES);
     Map<String, byte[]> files = new LinkedHashMap<>();
-    PageLayout layout = new PageLayout(articles, Target.FILES, "");
+    PageLayout layout = new PageLayout(articles, DocsLocation.FILES, "");
     for (int i = 0; i < articles.size(); i++) {
       files.put(
-          Target.FILES.page(Documentation.INDEX, articles.get(i).name()),
+          DocsLocation.FILES.page(Documentation.INDEX, articles.get(i).name()),
           layout.page(i).getBytes(StandardCharsets.UTF_8));
     }
-    files.put(SearchIndex.FILE, SearchIndex.of(articles, Target.FILES));
+    files.put(SearchIndex.FILE, SearchIndex.of(articles, DocsLocation.FILES));
     files.put("openapi.json", Resources.bytes("/openapi.json"));
     files.put(Documentation.STORIES, Resources.bytes("/docs/" + Documentation.STORIES));
     SHARED.forEach(name -> files.put(name, Resources.bytes("/web/" + name)));

@@ -36,18 +36,19 @@ final class MarkdownPage {
   private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
 
   private final String name;
-  private final Target target;
+  private final DocsLocation target;
   private final Node document;
   private final Map<Heading, String> anchors = new HashMap<>();
   private final Map<String, String> chapters = new LinkedHashMap<>();
 
-  private MarkdownPage(String name, Target target, Node document) {
+  private MarkdownPage(String name, DocsLocation target, Node document) {
     this.name = name;
     this.target = target;
     this.document = document;
   }
 
-  static MarkdownPage read(String name, Target target, Map<String, GeneratedSection> generated) {
+  static MarkdownPage read(
+      String name, DocsLocation target, Map<String, GeneratedSection> generated) {
     Node document = PARSER.parse(Resources.text("/docs/" + name + ".md"));
     insert(generated, document);
     MarkdownPage page = new MarkdownPage(name, target, document);
@@ -170,7 +171,7 @@ final class MarkdownPage {
         link.setDestination(target.file(name, OPENAPI.substring(1)));
       } else if (link.getDestination().equals(API)) {
         link.setDestination(
-            target == Target.FILES
+            target == DocsLocation.FILES
                 ? target.page(name, "reference/endpoints")
                 : target.file(name, API.substring(1)));
       }

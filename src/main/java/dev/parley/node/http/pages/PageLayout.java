@@ -26,13 +26,13 @@ final class PageLayout {
   private static final Set<String> FOR_USERS = Set.of("start", "build");
 
   private final List<Article> all;
-  private final Target target;
+  private final DocsLocation target;
   private final String pageCode;
 
   /**
    * @param pageCode the secret by which a node recognizes its own pages; empty in exported files
    */
-  PageLayout(List<Article> all, Target target, String pageCode) {
+  PageLayout(List<Article> all, DocsLocation target, String pageCode) {
     this.all = all;
     this.target = target;
     this.pageCode = pageCode;
@@ -80,7 +80,7 @@ final class PageLayout {
   }
 
   private boolean isForUsers(Article article) {
-    return target == Target.NODE && FOR_USERS.contains(article.name().split("/")[0]);
+    return target == DocsLocation.NODE && FOR_USERS.contains(article.name().split("/")[0]);
   }
 
   private String file(Article article, String name) {
@@ -89,7 +89,7 @@ final class PageLayout {
 
   private String header(Article article) {
     String docs = target.page(article.name(), Documentation.INDEX);
-    boolean isOnNode = target == Target.NODE;
+    boolean isOnNode = target == DocsLocation.NODE;
     String home = file(article, "");
     return """
         <header><a class="name" href="%s"><img src="%s" alt="" width="28" height="28"><span>Parley</span></a>
@@ -124,7 +124,7 @@ final class PageLayout {
         html.append("</ul></details>\n<ul>\n");
       }
     }
-    if (target == Target.NODE) {
+    if (target == DocsLocation.NODE) {
       html.append("<li><a href=\"").append(file(shown, "api")).append("\">Try the API</a></li>\n");
     }
     return html.append("</ul>\n</nav>\n").toString().replace("<ul>\n</ul>\n", "");

@@ -108,15 +108,16 @@ public final class Pages {
 
   private Map<String, Page> renderArticles() {
     Map<String, Page> rendered = new HashMap<>();
-    List<Article> all = Documentation.load(Target.NODE);
-    PageLayout layout = new PageLayout(all, Target.NODE, pageCode);
+    List<Article> all = Documentation.load(DocsLocation.NODE);
+    PageLayout layout = new PageLayout(all, DocsLocation.NODE, pageCode);
     for (int i = 0; i < all.size(); i++) {
       rendered.put(
           // The link from the index is "./docs/…".
-          Target.NODE.page(Documentation.INDEX, all.get(i).name()).substring(1),
+          DocsLocation.NODE.page(Documentation.INDEX, all.get(i).name()).substring(1),
           Page.html(PageLayout.POLICY, layout.page(i)));
     }
-    rendered.put("/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, Target.NODE)));
+    rendered.put(
+        "/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, DocsLocation.NODE)));
     String stories = "/docs/" + Documentation.STORIES;
     rendered.put(stories, Page.file("application/json", Resources.bytes(stories)));
     return Map.copyOf(rendered);

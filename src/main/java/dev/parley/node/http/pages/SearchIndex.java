@@ -15,7 +15,7 @@ final class SearchIndex {
 
   private SearchIndex() {}
 
-  static byte[] of(List<Article> articles, Target target) {
+  static byte[] of(List<Article> articles, DocsLocation target) {
     JsonArray pages = new JsonArray();
     for (Article article : articles) {
       JsonArray sections = new JsonArray();

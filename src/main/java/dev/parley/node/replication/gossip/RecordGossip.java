@@ -61,7 +61,7 @@ public final class RecordGossip {
     counters = new GossipCounters(loop);
     announcer = new Announcer(loop, topics, counters);
     queries = new MeshQueries(loop, commands, responses, verifier);
-    Audiences audiences = new Audiences(host, commands);
+    NeighbourAudiences audiences = new NeighbourAudiences(host, commands);
     RecordValidator validator =
         new RecordValidator(
             verifier,

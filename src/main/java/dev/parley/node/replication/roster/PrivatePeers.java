@@ -11,7 +11,7 @@ import dev.parley.libp2p.Reception;
 import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.replication.intake.PeerBytes;
 import dev.parley.node.replication.intake.RecordVerifier;
 import io.vertx.core.Future;
@@ -85,7 +85,7 @@ public final class PrivatePeers implements Reception {
   }
 
   /** Takes the roster that the store has published. */
-  public void rosterChanged(Roster roster) {
+  public void rosterChanged(RosterSummary roster) {
     nodes.update(roster);
   }
 

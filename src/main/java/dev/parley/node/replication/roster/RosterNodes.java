@@ -5,8 +5,8 @@ import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Roster;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -36,7 +36,7 @@ final class RosterNodes {
   private final Set<Address> introducers = new LinkedHashSet<>();
 
   private Map<Address, Hash> adds = new LinkedHashMap<>();
-  private Roster roster;
+  private RosterSummary roster;
 
   /** Whether this node had no add when it started; null until the store has said so. */
   private Boolean isNew;
@@ -72,10 +72,10 @@ final class RosterNodes {
 
   /** Asks the store, whose published roster may still be on its way. */
   Future<Void> refresh() {
-    return store.<Roster>query(new Query.CurrentRoster()).compose(this::update);
+    return store.<RosterSummary>query(new Query.CurrentRoster()).compose(this::update);
   }
 
-  Future<Void> update(Roster next) {
+  Future<Void> update(RosterSummary next) {
     if (roster == null || next.version() > roster.version()) {
       roster = next;
       adds = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Stores many records in chunks, so that the writer serves others in between. While one chunk is
  * written, the signatures of the next are verified.
  */
-final class ChunkedStore implements Pipeline.Source {
+final class ChunkedStore implements RequestWindow.Source {
 
   /** Records per chunk: tens of milliseconds for the writer, and a small part of its queue. */
   private static final int CHUNK = 1_024;
@@ -44,7 +44,7 @@ final class ChunkedStore implements Pipeline.Source {
   static Future<Stored> store(
       Replica replica, Domain domain, List<byte[]> records, Consumer<Stored> listener) {
     ChunkedStore chunks = new ChunkedStore(replica, domain, records, listener);
-    return Pipeline.run(MAX_IN_FLIGHT, chunks).map(done -> chunks.stored);
+    return RequestWindow.run(MAX_IN_FLIGHT, chunks).map(done -> chunks.stored);
   }
 
   @Override

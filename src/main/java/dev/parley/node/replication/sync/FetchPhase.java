@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Fetches the records that are missing here, by short key. */
-final class FetchPhase implements Pipeline.Source {
+final class FetchPhase implements RequestWindow.Source {
 
   private static final long[] NONE = {};
 

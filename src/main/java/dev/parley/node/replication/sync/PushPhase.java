@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Sends the records that the peer misses, while the next ones are read from the store. */
-final class PushPhase implements Pipeline.Source {
+final class PushPhase implements RequestWindow.Source {
 
   /** Keeps the peer busy until the next push arrives. */
   static final int MAX_BYTES = 1 << 20;
@@ -36,7 +36,7 @@ final class PushPhase implements Pipeline.Source {
 
   /** Pushes the records of some ranges that have these short keys. */
   static Future<Void> ofKeys(SyncContext context, List<Range> ranges, long[] keys) {
-    return Pipeline.run(
+    return RequestWindow.run(
         MAX_IN_FLIGHT,
         new PushPhase(
             context,
@@ -47,7 +47,7 @@ final class PushPhase implements Pipeline.Source {
 
   /** Pushes all records of a range, as far as the time allows. */
   static Future<Void> ofRange(SyncContext context, Range range) {
-    return Pipeline.run(
+    return RequestWindow.run(
         MAX_IN_FLIGHT,
         new PushPhase(
             context,

@@ -41,9 +41,9 @@ final class RangeStream {
   }
 
   /** Streams one range after the other, until all have ended or it is time to stop. */
-  static Pipeline.Source all(List<RangeStream> streams, BooleanSupplier stop) {
+  static RequestWindow.Source all(List<RangeStream> streams, BooleanSupplier stop) {
     Deque<RangeStream> left = new ArrayDeque<>(streams);
-    return new Pipeline.Source() {
+    return new RequestWindow.Source() {
       @Override
       public boolean hasNext() {
         while (!left.isEmpty() && left.peek().ended) {

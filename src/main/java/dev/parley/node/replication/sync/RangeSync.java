@@ -198,7 +198,7 @@ final class RangeSync implements DomainSync {
 
   private Future<Void> stream(List<RangeTask> batch) {
     List<RangeStream> streams = batch.stream().map(task -> new RangeStream(context, task)).toList();
-    return Pipeline.run(SyncContext.MAX_IN_FLIGHT, RangeStream.all(streams, stats::isOverdue))
+    return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, RangeStream.all(streams, stats::isOverdue))
         .onSuccess(done -> streams.forEach(stream -> stream.rest().ifPresent(tasks::add)));
   }
 

@@ -87,7 +87,7 @@ final class SketchPhase {
     long[] missing = peeler.missing();
     long[] surplus = peeler.surplus();
     peeler = null;
-    return Pipeline.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))
+    return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))
         .compose(done -> PushPhase.ofKeys(context, ranges, surplus))
         // A range that fails is compared again, and must not be counted twice.
         .onSuccess(done -> context.stats().differs(missing.length, surplus.length));

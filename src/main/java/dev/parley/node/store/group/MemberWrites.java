@@ -47,7 +47,7 @@ import org.rocksdb.RocksIterator;
 /**
  * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
  * origin, sig) is kept. The resulting state of the group is kept in derived rows, which each op
- * updates by a {@link GroupUpdate}. If that is not possible, the group waits for a {@link
+ * updates by a {@link IncrementalUpdate}. If that is not possible, the group waits for a {@link
  * GroupReplay} in the background. A client's op succeeds only when the rows show it.
  */
 public final class MemberWrites {
@@ -349,7 +349,7 @@ public final class MemberWrites {
     Hash chat = op.chat();
     noteLockOut(op);
     GroupChange change = new GroupChange(database, batch, inbox, roster, chat);
-    GroupUpdate update = new GroupUpdate(groups, change, chat, GroupOp.of(op));
+    IncrementalUpdate update = new IncrementalUpdate(groups, change, chat, GroupOp.of(op));
     if (!update.run()) {
       return false;
     }

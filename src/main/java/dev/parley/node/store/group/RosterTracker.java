@@ -1,6 +1,6 @@
 package dev.parley.node.store.group;
 
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
@@ -21,8 +21,8 @@ public final class RosterTracker {
 
   private final GroupRows groups;
   private final RosterRows rows;
-  private final List<Consumer<Roster>> listeners = new CopyOnWriteArrayList<>();
-  private volatile Roster current;
+  private final List<Consumer<RosterSummary>> listeners = new CopyOnWriteArrayList<>();
+  private volatile RosterSummary current;
   private boolean isChanged;
   private boolean hasRemoval;
 
@@ -33,10 +33,10 @@ public final class RosterTracker {
     groups = new GroupRows(database);
     rows = new RosterRows(database);
     long version = Hlc.of(nowMs, 0);
-    current = rows.id() == null ? Roster.NONE : read(version, version);
+    current = rows.id() == null ? RosterSummary.NONE : read(version, version);
   }
 
-  public Roster current() {
+  public RosterSummary current() {
     return current;
   }
 
@@ -45,7 +45,7 @@ public final class RosterTracker {
   }
 
   /** Adds a listener. It is called on the writer's thread, after a change is written. */
-  public void onChange(Consumer<Roster> listener) {
+  public void onChange(Consumer<RosterSummary> listener) {
     listeners.add(listener);
   }
 
@@ -63,22 +63,22 @@ public final class RosterTracker {
       return;
     }
     long version = current.version() + 1;
-    Roster next = read(version, hasRemoval ? version : current.lastRemoval());
+    RosterSummary next = read(version, hasRemoval ? version : current.lastRemoval());
     current = next;
     isChanged = false;
     hasRemoval = false;
     listeners.forEach(listener -> listener.accept(next));
   }
 
-  private Roster read(long version, long lastRemoval) {
+  private RosterSummary read(long version, long lastRemoval) {
     Hash id = rows.id();
     GroupRow row = groups.row(id);
     if (row == null) {
-      return new Roster(id, version, lastRemoval, "", null, 0, rows.settings(), List.of());
+      return new RosterSummary(id, version, lastRemoval, "", null, 0, rows.settings(), List.of());
     }
     Address root = groups.op(id, row.created()).author();
     int people = row.members() - (groups.role(id, root) == null ? 0 : 1);
-    return new Roster(
+    return new RosterSummary(
         id, version, lastRemoval, row.group().title(), root, people, rows.settings(), rows.nodes());
   }
 }

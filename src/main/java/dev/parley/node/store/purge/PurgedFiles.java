@@ -65,7 +65,7 @@ public final class PurgedFiles {
       return (fromId ^ ref.author().hashCode()) & (BITS - 1);
     }
 
-    /** Stops where {@link Restore} does, and before a record that is still being written. */
+    /** Stops where {@link UndoPass} does, and before a record that is still being written. */
     void readMore(Path file) throws IOException {
       try (FileChannel channel = FileChannel.open(file)) {
         DataInputStream in =

@@ -60,7 +60,7 @@ public final class Purger {
   private Sweep sweep;
   private long deleted;
 
-  private Restore restore;
+  private UndoPass restore;
   private long restoreBeganMs;
   private long restedAtMs;
 
@@ -204,7 +204,7 @@ public final class Purger {
 
   private void restoreSlice() throws RocksDBException, IOException {
     if (restore == null) {
-      restore = new Restore(database, batch, undo, filter::takes, writer);
+      restore = new UndoPass(database, batch, undo, filter::takes, writer);
       restoreBeganMs = nowMs.getAsLong();
       restoreAtMs = Long.MAX_VALUE;
     }

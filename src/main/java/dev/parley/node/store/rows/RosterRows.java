@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.store.db.Database;
@@ -97,8 +97,8 @@ public final class RosterRows {
   }
 
   /** The nodes, each once. */
-  public List<Roster.Node> nodes() {
-    Map<Address, Roster.Node> nodes = new LinkedHashMap<>();
+  public List<RosterSummary.Node> nodes() {
+    Map<Address, RosterSummary.Node> nodes = new LinkedHashMap<>();
     Map<Address, Integer> byAuthor = new HashMap<>();
     all(
             GroupKeys.NODE,
@@ -106,7 +106,7 @@ public final class RosterRows {
         .filter(add -> add != null && !nodes.containsKey(add.key()))
         .filter(add -> byAuthor.merge(add.author(), 1, Integer::sum) <= MAX_NODES_OF_AUTHOR)
         .limit(MAX_NODES)
-        .forEach(add -> nodes.put(add.key(), new Roster.Node(add.key(), add.id())));
+        .forEach(add -> nodes.put(add.key(), new RosterSummary.Node(add.key(), add.id())));
     return List.copyOf(nodes.values());
   }
 

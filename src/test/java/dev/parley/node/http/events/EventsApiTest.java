@@ -51,7 +51,11 @@ class EventsApiTest {
                       .withTimes(HEARTBEAT, Duration.ofSeconds(10))),
           "streams",
           Copy.with(
-              StreamLimits.defaults(), "heartbeat", HEARTBEAT, "stall", Duration.ofSeconds(30)));
+              EventStreamLimits.defaults(),
+              "heartbeat",
+              HEARTBEAT,
+              "stall",
+              Duration.ofSeconds(30)));
 
   private final RandomRecords random = new RandomRecords(1);
   private final TestNode node = TestNode.with(new FaultyStore(), OPTIONS);

@@ -17,7 +17,8 @@ class StreamQuotaTest {
   private final List<Object> lost = new ArrayList<>();
 
   /** Of 16 connections, 12 may be streams. */
-  private final StreamQuota quota = new StreamQuota(StreamLimits.defaults().withCounts(2, 8), 16);
+  private final StreamQuota quota =
+      new StreamQuota(EventStreamLimits.defaults().withCounts(2, 8), 16);
 
   private Slot take(Object ip) {
     return quota.take(ip, random.address(), reason -> lost.add(ip));

@@ -9,7 +9,7 @@ import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.protocol.Address;
@@ -58,8 +58,8 @@ class MembersTest {
     await(vertx.close());
   }
 
-  private Roster roster(long version, long lastRemoval) {
-    return new Roster(
+  private RosterSummary roster(long version, long lastRemoval) {
+    return new RosterSummary(
         Ids.identity(ben), version, lastRemoval, "", ben, 1, NetworkSettings.DEFAULTS, List.of());
   }
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How often nodes send a record and how late it arrives, with and without {@link Audiences}. */
+/**
+ * How often nodes send a record and how late it arrives, with and without {@link
+ * NeighbourAudiences}.
+ */
 @Tag("slow")
 class GossipCopiesTest {
 
@@ -92,7 +95,7 @@ class GossipCopiesTest {
       for (int i = 0; i < 20; i++) {
         assertThat(send(network, 0, 6)).allMatch(delay -> delay < 1_000 + 5 * LINK_MILLIS);
       }
-      network.run(Audiences.REFRESH_MILLIS);
+      network.run(NeighbourAudiences.REFRESH_MILLIS);
       send(network, 0, 6);
       for (int i = 0; i < 20; i++) {
         assertThat(send(network, 0, 6)).allMatch(delay -> delay < 3 * LINK_MILLIS);
@@ -103,7 +106,8 @@ class GossipCopiesTest {
   private Comparison compare(String name, int nodes, SimOptions links, Consumer<PeerNetwork> wire) {
     Figures standard;
     try (PeerNetwork network = start("standard", nodes, links)) {
-      IntStream.range(0, nodes).forEach(i -> network.peer(i).host().unhandle(Audiences.PROTOCOL));
+      IntStream.range(0, nodes)
+          .forEach(i -> network.peer(i).host().unhandle(NeighbourAudiences.PROTOCOL));
       wire.accept(network);
       standard = measure(network, nodes);
     }

@@ -13,7 +13,7 @@ import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncAnswer;
@@ -188,7 +188,7 @@ final class RosterNetwork implements AutoCloseable {
       tracker.onChange(this::rosterChanged);
     }
 
-    private void rosterChanged(Roster roster) {
+    private void rosterChanged(RosterSummary roster) {
       if (gate != null) {
         PrivatePeers running = gate;
         host().loop().execute(() -> running.rosterChanged(roster));

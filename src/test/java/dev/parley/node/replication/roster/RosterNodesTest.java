@@ -7,7 +7,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Roster;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -53,9 +53,9 @@ class RosterNodesTest {
   }
 
   private void publish(long version, PeerId... peers) {
-    List<Roster.Node> listed =
-        Stream.of(peers).map(peer -> new Roster.Node(nodes.addressOf(peer), ID)).toList();
-    nodes.update(new Roster(ID, version, 0, "", null, 0, NetworkSettings.DEFAULTS, listed));
+    List<RosterSummary.Node> listed =
+        Stream.of(peers).map(peer -> new RosterSummary.Node(nodes.addressOf(peer), ID)).toList();
+    nodes.update(new RosterSummary(ID, version, 0, "", null, 0, NetworkSettings.DEFAULTS, listed));
   }
 
   @Test

@@ -12,8 +12,8 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.files.FilesClient;
-import dev.parley.node.bus.network.NetworkClient;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.node.files.SampleFile;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hlc;
@@ -66,7 +66,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
   }
 
   NetworkState network() {
-    return await(new NetworkClient(vertx, node.addresses(), System::nanoTime).currentState(60_000));
+    return await(new P2pClient(vertx, node.addresses(), System::nanoTime).currentState(60_000));
   }
 
   FilesClient bytes() {

@@ -16,8 +16,8 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Roster;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
@@ -398,19 +398,19 @@ class InvitationsTest {
 
   @Test
   void the_roster_is_published_with_its_settings_and_nodes_and_is_in_no_inbox() {
-    List<Roster> published = new ArrayList<>();
+    List<RosterSummary> published = new ArrayList<>();
     store.roster.onChange(published::add);
     MemberOp nodeAdd = addNodeAndBen();
     roster.accepted(configure(NONE.with(Term.QUOTA, 5).with(Term.MESSAGE_DAYS, 7)));
     roster.accepted(configure(NONE.with(Term.QUOTA, 6)));
 
-    Roster now = store.roster.current();
+    RosterSummary now = store.roster.current();
     assertThat(published).hasSize(4).last().isEqualTo(now);
-    assertThat(now.nodes()).containsExactly(new Roster.Node(node, nodeAdd.key()));
+    assertThat(now.nodes()).containsExactly(new RosterSummary.Node(node, nodeAdd.key()));
     assertThat(now.settings())
         .returns(6L, NetworkSettings::quota)
         .returns(7L, NetworkSettings::messageDays);
-    assertThat(now).returns(2, Roster::people).returns(root, Roster::root);
+    assertThat(now).returns(2, RosterSummary::people).returns(root, RosterSummary::root);
     assertThat(now.lastRemoval()).isLessThan(published.get(0).version());
     assertThat(store.inbox(ben)).isEmpty();
     assertThat(standings(ada, ben, node, cem))

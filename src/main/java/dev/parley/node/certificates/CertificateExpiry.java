@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Watches how long the certificate that is served stays valid. */
-final class Expiry {
+final class CertificateExpiry {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
+  private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiry.class);
 
   /** The warning comes in the last sixth of the lifetime, but no earlier than this. */
   private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
@@ -25,7 +25,7 @@ final class Expiry {
   private final InstantSource clock;
   private Warning logged;
 
-  Expiry(Certificates served, String domain, InstantSource clock) {
+  CertificateExpiry(Certificates served, String domain, InstantSource clock) {
     this.served = served;
     this.domain = domain;
     this.clock = clock;

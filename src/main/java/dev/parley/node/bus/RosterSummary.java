@@ -16,7 +16,7 @@ import java.util.List;
  * @param root the address of the root key; null while the node lacks the roster's create
  * @param people how many members and admins there are, without the root key
  */
-public record Roster(
+public record RosterSummary(
     Hash id,
     long version,
     long lastRemoval,
@@ -27,8 +27,8 @@ public record Roster(
     List<Node> nodes) {
 
   /** What a node has that is not private. */
-  public static final Roster NONE =
-      new Roster(null, 0, 0, "", null, 0, NetworkSettings.DEFAULTS, List.of());
+  public static final RosterSummary NONE =
+      new RosterSummary(null, 0, 0, "", null, 0, NetworkSettings.DEFAULTS, List.of());
 
   /**
    * A node of the network.
@@ -37,7 +37,7 @@ public record Roster(
    */
   public record Node(Address address, Hash add) {}
 
-  public Roster {
+  public RosterSummary {
     nodes = List.copyOf(nodes);
   }
 

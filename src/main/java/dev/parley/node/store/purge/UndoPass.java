@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
  * One pass over the undo files, in slices. It stores the records that no purge takes any more, and
  * deletes each file whose records are all back.
  */
-final class Restore {
+final class UndoPass {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
+  private static final Logger LOG = LoggerFactory.getLogger(UndoPass.class);
 
   /** Verifying this many signatures takes a few milliseconds. */
   private static final int SLICE_RECORDS = 64;
@@ -58,7 +58,7 @@ final class Restore {
   private long restored;
   private boolean restoredCreate;
 
-  Restore(
+  UndoPass(
       Database database,
       Batch batch,
       Purger.Undo undo,

@@ -4,7 +4,7 @@ package dev.parley.node.http.pages;
  * Where the documentation is served, which decides the form of its links. All links are relative,
  * since a node may be served below a prefix.
  */
-public enum Target {
+public enum DocsLocation {
 
   /** On a node: the index is {@code /docs}, and a page is {@code /docs/chapter/page}. */
   NODE {

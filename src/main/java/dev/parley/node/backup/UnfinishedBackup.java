@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The files of a backup while it is being written. */
-final class Draft {
+final class UnfinishedBackup {
 
   private final BackupDirectory target;
   private final Transfer transfer;
@@ -32,7 +32,7 @@ final class Draft {
    * @param reserveBytes the space that must stay free
    * @param previous the backup with which tables are shared; null if there is none
    */
-  Draft(
+  UnfinishedBackup(
       BackupDirectory target,
       Transfer transfer,
       long reserveBytes,
@@ -144,7 +144,7 @@ final class Draft {
   }
 
   private Content readBack(String path) throws IOException {
-    return new Transfer(Progress.NONE).read(resolve(path));
+    return new Transfer(BackupProgress.NONE).read(resolve(path));
   }
 
   private void put(String path, Content content, long modifiedNanos) {

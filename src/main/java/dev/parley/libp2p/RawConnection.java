@@ -1,7 +1,7 @@
 package dev.parley.libp2p;
 
 /** A raw connection of the transport, before the handshake. */
-public interface Link extends Duplex {
+public interface RawConnection extends Duplex {
 
   Multiaddr localAddress();
 

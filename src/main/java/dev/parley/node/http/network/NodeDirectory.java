@@ -1,9 +1,9 @@
 package dev.parley.node.http.network;
 
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Roster;
-import dev.parley.node.bus.network.NetworkClient;
+import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Identity;
@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
  *
  * @param self the address of this node
  */
-public record NodeList(
-    ReaderClient reader, NetworkClient network, Address self, InstantSource clock) {
+public record NodeDirectory(
+    ReaderClient reader, P2pClient network, Address self, InstantSource clock) {
 
   /** Returns what adds the field {@code nodes}. */
-  Future<Consumer<JsonWriter>> of(Roster roster) {
-    List<Address> nodes = roster.nodes().stream().map(Roster.Node::address).toList();
+  Future<Consumer<JsonWriter>> of(RosterSummary roster) {
+    List<Address> nodes = roster.nodes().stream().map(RosterSummary.Node::address).toList();
     return reader
         .records(Domain.IDENTITY, nodes.stream().map(Ids::identity).toList())
         .compose(found -> network.state().map(state -> json -> write(json, nodes, found, state)));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class NetworkClientTest {
+class P2pClientTest {
 
   private static final Addresses ADDRESSES =
       Addresses.of(NodeId.parse("16Uiu2HAmLhLvBoYaoZfaMUKuibM6ac163GwKY74c5kiSLg5KvLpY"));
@@ -35,7 +35,7 @@ class NetworkClientTest {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
   private final AtomicLong nanos = new AtomicLong();
-  private final NetworkClient client = new NetworkClient(vertx, ADDRESSES, nanos::get);
+  private final P2pClient client = new P2pClient(vertx, ADDRESSES, nanos::get);
   private final List<Message<Object>> asked = new CopyOnWriteArrayList<>();
   private volatile boolean silent;
   private volatile NetworkState state = known(true, "one");

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * The fields of one line: a JSON object of strings, integers and short arrays of strings. Each
  * field can be taken once. All methods throw {@link Malformed}.
  */
-final class Fields {
+final class LineFields {
 
   /** More than any line has. */
   private static final int MAX_FIELDS = 32;
@@ -33,10 +33,10 @@ final class Fields {
 
   private final Map<String, Object> values = new HashMap<>();
 
-  private Fields() {}
+  private LineFields() {}
 
-  static Fields parse(byte[] line) {
-    Fields fields = new Fields();
+  static LineFields parse(byte[] line) {
+    LineFields fields = new LineFields();
     try (JsonParser in = JSON.createParser(Utf8.decode(line, 0, line.length, "the line"))) {
       if (in.nextToken() != JsonToken.START_OBJECT) {
         throw notJson();

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  *
  * <p>The state is cached for a second, so that many clients add no load to the gossip event loop.
  */
-public final class NetworkClient {
+public final class P2pClient {
 
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -42,7 +42,7 @@ public final class NetworkClient {
   private long knownAt;
   private Future<NetworkState> asking;
 
-  public NetworkClient(Vertx vertx, Addresses addresses, LongSupplier nanoTime) {
+  public P2pClient(Vertx vertx, Addresses addresses, LongSupplier nanoTime) {
     this.vertx = vertx;
     this.addresses = addresses;
     this.nanoTime = nanoTime;
@@ -114,7 +114,7 @@ public final class NetworkClient {
     }
     Future<Boolean> fetch =
         this.<Outcomes>ask(addresses.mesh(), new MeshQuery(domain, keys), FETCH_TIMEOUT_MS)
-            .map(NetworkClient::isStored)
+            .map(P2pClient::isStored)
             .otherwise(false);
     fetches.put(keys, fetch);
     return fetch.onSuccess(came -> fetches.remove(keys));

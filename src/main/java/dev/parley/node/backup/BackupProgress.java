@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
 /** Learns how far a backup, a check or a restore has come. */
-public interface Progress {
+public interface BackupProgress {
 
-  Progress NONE = (doneBytes, totalBytes) -> {};
+  BackupProgress NONE = (doneBytes, totalBytes) -> {};
 
   /** The total may grow while a node keeps writing. */
   void at(long doneBytes, long totalBytes);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Remembers when peers were last connected. For the host's loop only. */
-final class Contacts implements PeerListener {
+final class LastSeenPeers implements PeerListener {
 
   /** With more peers, the one that has been away for longest is forgotten. */
   private static final int MAX_PEERS = 1_024;
@@ -24,7 +24,7 @@ final class Contacts implements PeerListener {
   private final RecordVerifier verifier;
   private final Map<PeerId, Long> leftAt = new BoundedMap<>(MAX_PEERS);
 
-  Contacts(Host host, RecordVerifier verifier) {
+  LastSeenPeers(Host host, RecordVerifier verifier) {
     this.host = host;
     this.verifier = verifier;
     host.addListener(this);

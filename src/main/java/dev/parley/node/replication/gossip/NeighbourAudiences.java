@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * The audience of each neighbour: the peers to which it sends its own records directly. This node
  * need not forward those records to them. A neighbour that lies delays only its own records.
  */
-final class Audiences {
+final class NeighbourAudiences {
 
   static final String PROTOCOL = "/p2p-mes/audience/1.0.0";
 
@@ -54,7 +54,7 @@ final class Audiences {
   private long answerExpiresAt = Long.MIN_VALUE;
 
   /** Begins to answer requests for this node's audience in a topic. */
-  Audiences(Host host, Topic topic) {
+  NeighbourAudiences(Host host, Topic topic) {
     this.host = host;
     this.topic = topic;
     Requests.serve(

@@ -4,7 +4,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.pubsub.Rpc.PeerHint;
 
 /** The functions of the host that a router needs, apart from streams. */
-interface Network {
+interface RouterHost {
 
   /** Disconnects and bans a peer. */
   void ban(PeerId peer, long durationMillis, String reason);

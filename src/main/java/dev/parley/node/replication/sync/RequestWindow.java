@@ -7,7 +7,7 @@ import io.vertx.core.Promise;
  * Requests items one after the other while earlier ones are still being processed. A limit on the
  * items in flight gives backpressure: slow processing delays the next request. For one loop only.
  */
-final class Pipeline {
+final class RequestWindow {
 
   /** Where the items come from. */
   interface Source {
@@ -27,14 +27,14 @@ final class Pipeline {
   private boolean looping;
   private Throwable failure;
 
-  private Pipeline(int maxInFlight, Source source) {
+  private RequestWindow(int maxInFlight, Source source) {
     this.maxInFlight = maxInFlight;
     this.source = source;
   }
 
   /** Ends when all items are processed; after a failure, when those in flight are. */
   static Future<Void> run(int maxInFlight, Source source) {
-    Pipeline pipeline = new Pipeline(maxInFlight, source);
+    RequestWindow pipeline = new RequestWindow(maxInFlight, source);
     pipeline.proceed();
     return pipeline.done.future();
   }

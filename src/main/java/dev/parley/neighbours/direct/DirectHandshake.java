@@ -12,7 +12,7 @@ import java.util.Arrays;
  * The key exchange of a session (section 3.3): each side sends an ephemeral key and reads the other
  * one.
  */
-final class KeyExchange {
+final class DirectHandshake {
 
   private final Vertx vertx;
   private final NetSocket socket;
@@ -24,7 +24,7 @@ final class KeyExchange {
   private final Promise<DirectSession> promise = Promise.promise();
   private final long deadline;
 
-  private KeyExchange(Vertx vertx, NetSocket socket, boolean listener, DirectOptions options) {
+  private DirectHandshake(Vertx vertx, NetSocket socket, boolean listener, DirectOptions options) {
     this.vertx = vertx;
     this.socket = socket;
     this.listener = listener;
@@ -38,7 +38,7 @@ final class KeyExchange {
   /** Does the key exchange on a socket; a failure closes it. */
   static Future<DirectSession> on(
       Vertx vertx, NetSocket socket, boolean listener, DirectOptions options) {
-    KeyExchange exchange = new KeyExchange(vertx, socket, listener, options);
+    DirectHandshake exchange = new DirectHandshake(vertx, socket, listener, options);
     socket.handler(exchange::arrived);
     socket.exceptionHandler(failure -> exchange.fail("the connection broke: " + words(failure)));
     socket.endHandler(end -> exchange.ended());

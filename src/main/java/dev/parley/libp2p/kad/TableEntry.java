@@ -6,7 +6,7 @@ import dev.parley.libp2p.PeerId;
 import java.util.List;
 
 /** A peer in the routing table, or a candidate for it. */
-final class Contact {
+final class TableEntry {
 
   final PeerId peer;
   final KademliaKey key;
@@ -23,7 +23,7 @@ final class Contact {
   private long seenAt;
   private long suspectSince = -1;
 
-  Contact(PeerId peer, IpNetwork subnet, List<Multiaddr> addresses, long now) {
+  TableEntry(PeerId peer, IpNetwork subnet, List<Multiaddr> addresses, long now) {
     this.peer = peer;
     this.key = KademliaKey.of(peer);
     this.subnet = subnet;

@@ -16,7 +16,7 @@ import io.vertx.core.http.HttpServerResponse;
  * live events. If the client is too slow, live events are dropped, and read again after the client
  * has received the earlier ones.
  */
-final class EventStream {
+final class ServerSentEvents {
 
   private enum State {
     /** Waits for a page. */
@@ -53,7 +53,7 @@ final class EventStream {
   /**
    * @param cursor the client's last position; null to begin with the next event
    */
-  EventStream(EventStreams streams, HttpExchange exchange, Address user, String cursor) {
+  ServerSentEvents(EventStreams streams, HttpExchange exchange, Address user, String cursor) {
     this.streams = streams;
     this.exchange = exchange;
     this.response = new StreamedResponse(exchange, streams::addUnsent, this::progressed);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * to survive a split. When two parts of a cluster meet again, Infinispan keeps the table of one. So
  * after each change of members, every member writes its own rows again.
  */
-final class RoutingTable extends InfinispanClusterManager {
+final class RejoiningClusterManager extends InfinispanClusterManager {
 
   private static final String ROUTES = "__vertx.subs";
 
@@ -27,7 +27,7 @@ final class RoutingTable extends InfinispanClusterManager {
 
   private static final long CHECK_EVERY_MS = 1_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(RoutingTable.class);
+  private static final Logger LOG = LoggerFactory.getLogger(RejoiningClusterManager.class);
 
   private record Row(String address, RegistrationInfo listener) {}
 
@@ -41,7 +41,7 @@ final class RoutingTable extends InfinispanClusterManager {
   /** The topology in which the rows were last written. */
   private volatile int writtenIn = -1;
 
-  RoutingTable(DefaultCacheManager caches) {
+  RejoiningClusterManager(DefaultCacheManager caches) {
     super(caches);
     this.caches = caches;
   }

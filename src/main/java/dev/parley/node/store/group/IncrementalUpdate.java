@@ -31,7 +31,7 @@ import org.rocksdb.RocksDBException;
  * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no op of the
  * trunk names yet. Each method that returns a boolean returns false if the group must be replayed.
  */
-final class GroupUpdate {
+final class IncrementalUpdate {
 
   /** The most former admins whose power one op may end, and the most leaves to look at. */
   private static final int MAX_CHANGED = 64;
@@ -48,7 +48,7 @@ final class GroupUpdate {
   private OpPlace place;
   private boolean empowers;
 
-  GroupUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
+  IncrementalUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
     this.rows = rows;
     this.change = change;
     this.chat = chat;

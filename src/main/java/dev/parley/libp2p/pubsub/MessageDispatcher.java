@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Queues messages in the outboxes of peers, and flushes these once in a loop turn. */
-final class MessageSender {
+final class MessageDispatcher {
 
   /** How many mesh peers get a message although its publisher has sent it to them. */
   private static final int SPARE_COPIES = 2;
@@ -18,7 +18,7 @@ final class MessageSender {
   private final Loop loop;
   private List<Peer> awake = new ArrayList<>();
 
-  MessageSender(
+  MessageDispatcher(
       GossipOptions options,
       OutboxBudget budget,
       Scores scores,

@@ -12,7 +12,7 @@ import java.util.Map;
  * ones. It is flushed once at the end of a loop turn. When it is full, messages are dropped and the
  * peer's score falls.
  */
-final class Outbox {
+final class PeerOutbox {
 
   /** The size of one write. */
   private static final int WRITE_LENGTH = 256 * 1024;
@@ -57,7 +57,7 @@ final class Outbox {
   /** A queued PRUNE; null means GRAFT. */
   private record PruneOrder(long backoffSeconds, List<PeerHint> peers) {}
 
-  Outbox(GossipLimits limits, OutboxBudget budget, long staleMillis, Runnable dropped) {
+  PeerOutbox(GossipLimits limits, OutboxBudget budget, long staleMillis, Runnable dropped) {
     this.limits = limits;
     this.budget = budget;
     this.staleMillis = staleMillis;

@@ -11,9 +11,9 @@ import java.time.Duration;
  * @param heartbeat the longest silence of a stream, 15 s
  * @param stall time after which a client that reads nothing is disconnected, 30 s
  */
-public record StreamLimits(int perUser, int perIp, Duration heartbeat, Duration stall) {
+public record EventStreamLimits(int perUser, int perIp, Duration heartbeat, Duration stall) {
 
-  public StreamLimits {
+  public EventStreamLimits {
     if (perUser < 1 || perIp < 1) {
       throw new IllegalArgumentException("a limit of streams must be at least 1");
     }
@@ -22,11 +22,11 @@ public record StreamLimits(int perUser, int perIp, Duration heartbeat, Duration 
     }
   }
 
-  public static StreamLimits defaults() {
-    return new StreamLimits(32, 750, Duration.ofSeconds(15), Duration.ofSeconds(30));
+  public static EventStreamLimits defaults() {
+    return new EventStreamLimits(32, 750, Duration.ofSeconds(15), Duration.ofSeconds(30));
   }
 
-  public StreamLimits withCounts(int perUser, int perIp) {
-    return new StreamLimits(perUser, perIp, heartbeat, stall);
+  public EventStreamLimits withCounts(int perUser, int perIp) {
+    return new EventStreamLimits(perUser, perIp, heartbeat, stall);
   }
 }
