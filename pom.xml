@@ -94,6 +94,9 @@
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
 
+    <!-- A program that uses a ChatClient adds this itself; ChatStorage tells it so. -->
+    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version><optional>true</optional></dependency>
+
     <!-- A program that embeds a node adds these itself; NodeLibraries tells it so. Micrometer brings HdrHistogram. -->
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version><optional>true</optional></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><optional>true</optional></dependency>
@@ -426,6 +429,14 @@
                     <exclude>librocksdbjni-linux-ppc64le*</exclude>
                     <exclude>librocksdbjni-linux-s390x*</exclude>
                     <exclude>librocksdbjni-linux-riscv64*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>org/sqlite/native/*/x86/**</exclude>
+                    <exclude>org/sqlite/native/*/ppc64/**</exclude>
+                    <exclude>org/sqlite/native/*/riscv64/**</exclude>
                   </excludes>
                 </filter>
               </filters>

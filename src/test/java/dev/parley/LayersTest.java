@@ -13,8 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.history.HistoryClient;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;
 import java.security.Security;
@@ -160,7 +159,8 @@ class LayersTest {
             "client.e2ee",
             "client.devices",
             "client.files",
-            "client.history",
+            "client.store",
+            "client.sync",
             "client.chat",
             "client.archive")) {
       allowed.add(ROOT + name);
@@ -206,9 +206,8 @@ class LayersTest {
     Map<Class<?>, Set<String>> decided =
         Map.of(
             ParleyClient.class, Set.of("events", "conversations", "send"),
-            EncryptedClient.class, Set.of("messages", "conversations", "open", "note"),
-            HistoryClient.class, Set.of("of"),
-            LocalHistory.class, Set.of("messages", "conversations", "search", "add"),
+            EncryptedClient.class, Set.of("messages", "open", "note"),
+            ChatStorage.class, Set.of("history", "chats"),
             Message.class, Set.of("type", "text", "control"));
     noClasses()
         .that(resideInAnyPackage(inside("cli.chat"), inside("cli.shell")))

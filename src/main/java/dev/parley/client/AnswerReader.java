@@ -76,7 +76,7 @@ public final class AnswerReader {
   }
 
   /** Parses and verifies a message that must belong to a certain chat. */
-  private static Message message(JsonObject json, Hash chat, boolean isDialog) {
+  public static Message message(JsonObject json, Hash chat, boolean isDialog) {
     Message message = RecordJson.readMessage(json);
     // Anybody can sign a group message that names the id of a dialog.
     if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
@@ -85,7 +85,7 @@ public final class AnswerReader {
     return message;
   }
 
-  static ConversationPage conversations(JsonObject json, Address self) {
+  public static ConversationPage conversations(JsonObject json, Address self) {
     return new ConversationPage(
         objects(json, "conversations").stream().map(item -> conversation(item, self)).toList(),
         json.getString("next"));
@@ -117,7 +117,8 @@ public final class AnswerReader {
         read(json, "peer_read"));
   }
 
-  private static ReadPosition read(JsonObject json, String field) {
+  /** A read position; null if the field is absent. */
+  public static ReadPosition read(JsonObject json, String field) {
     JsonObject read = json.getJsonObject(field);
     return read == null
         ? null

@@ -53,6 +53,12 @@ public final class ApiException extends RuntimeException {
     return code;
   }
 
+  /** Whether a failure is an error response with this code. */
+  @Internal
+  public static boolean hasCode(Throwable failure, String code) {
+    return failure instanceof ApiException refusal && refusal.code.equals(code);
+  }
+
   /** Whether the node would refuse the same request again. */
   boolean isFinal() {
     return status / 100 == 4 && !code.isEmpty() && status != 408 && status != 429;

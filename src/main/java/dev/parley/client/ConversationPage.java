@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -13,7 +14,7 @@ import java.util.List;
 /**
  * A page of conversations. Each preview is from a message that its author signed for that chat.
  * Counts and positions are the node's claims. So are the titles of groups and the membership of
- * authors, unless the page is from {@code EncryptedClient}, which checks them against the ops.
+ * authors, unless the page is from a {@code ChatClient}, which checks them against the ops.
  *
  * @param next the cursor of the next page, null at the end
  */
@@ -56,22 +57,17 @@ public record ConversationPage(List<Conversation> conversations, String next) {
       return last == null ? Hlc.physicalMs(lastHlc) : last.ts();
     }
 
-    /** A copy with another preview. */
-    public Conversation withLast(Preview preview) {
-      return with(title, preview);
-    }
-
-    /** A copy with another title and another preview, which may be null. */
-    public Conversation with(String newTitle, Preview preview) {
-      long hlc = preview == null ? lastHlc : preview.hlc();
+    /** A copy with another {@link #lastHlc}. */
+    @Internal
+    public Conversation withLastHlc(long hlc) {
       return new Conversation(
           chat,
           kind,
           peer,
-          newTitle,
+          title,
           accepted,
           hlc,
-          preview,
+          last,
           unread,
           unreadCapped,
           readPosition,
@@ -113,11 +109,6 @@ public record ConversationPage(List<Conversation> conversations, String next) {
     /** What the message says. */
     public Content content() {
       return Content.of(new Draft(text, type, control));
-    }
-
-    /** A copy with other content, such as the decrypted one. */
-    public Preview with(int newType, String newText, Bytes newControl) {
-      return new Preview(id, author, ts, hlc, newType, newText, newControl);
     }
   }
 

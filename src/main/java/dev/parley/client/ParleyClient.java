@@ -33,7 +33,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -473,13 +472,9 @@ public final class ParleyClient {
     return events(after, event -> Future.succeededFuture(List.of(event)));
   }
 
-  /**
-   * The same, with each event replaced by what {@code mapper} makes of it. The mapper gets the next
-   * event only after it has completed. If its failure is temporary, it gets an {@link
-   * LiveEvent.Interrupted} and later the same event again. Any other failure ends the stream.
-   */
+  /** The same, with each event replaced by what {@code mapper} makes of it. */
   @Internal
-  public <T> ReadStream<T> events(String after, Function<LiveEvent, Future<List<T>>> mapper) {
+  public <T> ReadStream<T> events(String after, EventMapper<T> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
     }

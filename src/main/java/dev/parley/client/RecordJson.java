@@ -112,6 +112,18 @@ public final class RecordJson {
     return json.put("sig_version", op.signed().version());
   }
 
+  /** An op as a node lists it. */
+  public static JsonObject listedOp(MemberOp op) {
+    JsonObject json = op(op).put("op_id", op.key().toHex()).put("chat_id", op.chat().toHex());
+    json.put("author", op.author().toString()).put("hlc", Long.toString(op.hlc()));
+    return putSigned(json, op.signed());
+  }
+
+  /** Whether a record has the signature of its author. One from an archive has none. */
+  public static boolean isSigned(SignedRecord record) {
+    return SIGNATURES.verify(record);
+  }
+
   /**
    * Parses and verifies a message.
    *

@@ -15,16 +15,16 @@ import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.history.Answer;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FetchProgress;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
@@ -283,5 +283,10 @@ public final class ChatClient {
   /** Fetches all messages of the accepted chats into the history, and then forgets old secrets. */
   public Single<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
     return single(() -> delegate.fetchAll(progress));
+  }
+
+  /** See {@link dev.parley.client.chat.ChatClient#fetched}. */
+  public Single<FetchProgress> fetched() {
+    return single(() -> delegate.fetched());
   }
 }

@@ -5,8 +5,6 @@ import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
-import dev.parley.client.ConversationPage;
-import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage;
@@ -21,7 +19,6 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
@@ -50,7 +47,7 @@ public final class EncryptedClient {
 
   /** Creates a client for one device. */
   public static EncryptedClient of(ParleyClient client, DeviceStore store) {
-    return of(client, store, GroupCache.NONE);
+    return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
 
   /** Creates a client that need not download the ops of its groups again at each start. */
@@ -111,20 +108,6 @@ public final class EncryptedClient {
   /** Decrypts messages of a chat that arrived in another way, for example as live events. */
   public Single<List<ReadMessage>> open(Recipient with, List<Message> messages) {
     return single(() -> delegate.open(with, messages));
-  }
-
-  /** A page of conversations with decrypted previews; {@code after} is null for the first. */
-  public Single<ConversationPage> conversations(InboxFilter only, int limit, String after) {
-    return single(() -> delegate.conversations(only, limit, after));
-  }
-
-  /** The conversations of all pages, latest activity first. */
-  public Flowable<Conversation> allConversations(InboxFilter only, int pageSize) {
-    return paged(
-        null,
-        after -> conversations(only, pageSize, after),
-        ConversationPage::next,
-        ConversationPage::conversations);
   }
 
   /** Updates the cached keys and groups. Call it for each event, before {@link #open}. */

@@ -4,9 +4,9 @@ import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.LockedOut;
 import dev.parley.client.network.NewKey;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Hash;

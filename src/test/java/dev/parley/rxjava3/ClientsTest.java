@@ -20,13 +20,12 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -230,15 +229,5 @@ class ClientsTest {
     assertThat(sender.allMessages(toBob, MessageFilter.latest(1)).blockingIterable())
         .extracting(ChatMessage::text)
         .containsExactly("ping pong", "ping");
-  }
-
-  @Test
-  void the_history_finds_what_was_read() {
-    LocalHistory files = LocalHistory.in(directory.resolve("history"), bobsKey);
-    HistoryClient history = HistoryClient.of(withKeys(bob), files);
-    sendToBob("lunch at noon", "or later", "or never");
-
-    assertThat(history.allMessages(toAlice, MessageFilter.latest(2)).blockingIterable()).hasSize(3);
-    assertThat(history.search("lunch", MessageFilter.latest(10)).blockingGet().found()).hasSize(1);
   }
 }

@@ -36,11 +36,11 @@ final class ChatBackupCommand extends Command implements Callable<Void> {
     SigningKey key = chat.key();
     char[] chosen = passphrase.get().chosen();
     boolean isComplete;
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       isComplete = FetchCommand.tryToFetch(link, any -> true, err());
     }
     Archive.Contents saved =
-        Archive.save(file, chosen, key, chat.storageWithHistory(), progress("saving", err()));
+        Archive.save(file, chosen, key, chat.storage(), progress("saving", err()));
     JsonObject json =
         json(key.address(), saved).put("file", file.toString()).put("complete", isComplete);
     out().println(chat.json() ? Printable.json(json) : "Saved " + describe(saved) + " to " + file);

@@ -9,11 +9,10 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
-import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.history.Answer;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -83,10 +82,10 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(options(), storageWithHistory());
+    return interactive.run(options(), storage());
   }
 
-  /** Prints a warning if the answer comes from the local history only, or could not be saved. */
+  /** Prints a warning if the answer has only what this device had before. */
   void explain(Answer<?> answer) {
     ChatFormat.warning(answer).ifPresent(err()::println);
   }
@@ -96,8 +95,10 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storage()).reportingTo(err());
   }
 
-  /** The same with an event loop, so that several pieces of a file are in flight. */
-  BlockingClient openForFiles() {
+  /**
+   * The same with an event loop, for events, and so that several pieces of a file are in flight.
+   */
+  BlockingClient openWithEventLoop() {
     return BlockingClient.open(options(), storage()).reportingTo(err());
   }
 
@@ -111,36 +112,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(() -> node, SigningKey.random()));
   }
 
-  /** Connects, and keeps the messages that are read. */
-  BlockingClient openWithHistory() {
-    return BlockingClient.blocking(options(), storageWithHistory()).reportingTo(err());
-  }
-
-  /** The same with another default for the node. */
-  BlockingClient openWithHistory(URI node) {
-    return BlockingClient.blocking(options(() -> node, key()), storageWithHistory());
-  }
-
-  /** Connects with the history, so that a delete that arrives erases its message there. */
-  BlockingClient openWithEvents() {
-    return BlockingClient.open(options(), storageWithHistory());
-  }
-
-  /** Deletes what this device has kept of a chat, or of all chats if {@code with} is null. */
-  void forget(Recipient with) throws IOException {
-    ChatStorage storage = storageWithHistory();
-    if (with == null) {
-      storage.history().forgetAll();
-      storage.groups().forgetAll();
-      return;
-    }
-    storage.history().forget(with);
-    if (with instanceof Recipient.Group group) {
-      storage.groups().forget(group.chat());
-    }
-  }
-
-  /** What this device stores for the user, without the history. It needs no node. */
+  /** What this device stores for the user. It needs no node. */
   ChatStorage storage() {
     return keyFile.account().storage();
   }
@@ -151,7 +123,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Changes what the user's devices agree on. Without a node, a later command sends it. */
   void share(Function<ChatClient, Future<?>> change) {
-    try (BlockingClient link = openWithHistory()) {
+    try (BlockingClient link = open()) {
       link.await(change.apply(link.chat()));
       warnIfUnsent(link);
     }
@@ -163,10 +135,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
           .println(
               "It holds here, but your other devices could not be told yet. `parley chat devices` tries again.");
     }
-  }
-
-  ChatStorage storageWithHistory() {
-    return keyFile.storageWithHistory();
   }
 
   /** Asks for the passphrase once. */

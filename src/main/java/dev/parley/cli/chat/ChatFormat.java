@@ -13,13 +13,12 @@ import dev.parley.client.Mention;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.client.history.Answer;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
@@ -65,7 +64,7 @@ final class ChatFormat {
             one -> ' ' + MessageLookup.id(one.id()));
     lines.addAll(
         format.page(
-            page.messages().stream().map(Entry::of).sorted().toList(),
+            page.messages().stream().sorted().toList(),
             page.next() != null,
             one -> withIds ? MessageLookup.id(one.id()) + ' ' : "",
             own ->
@@ -85,16 +84,13 @@ final class ChatFormat {
         : Optional.empty();
   }
 
-  /** A warning if the answer comes from the local history only, or could not be saved. */
+  /** A warning if the answer has only what this device had before. */
   static Optional<String> warning(Answer<?> answer) {
     if (answer.failure() == null) {
       return Optional.empty();
     }
     String reason = Printable.of(FailureText.of(answer.failure()));
-    return Optional.of(
-        answer.isLocal()
-            ? reason + " This is what you have read before."
-            : "Not kept for later: " + reason);
+    return Optional.of(reason + " This is what you have read before.");
   }
 
   /**

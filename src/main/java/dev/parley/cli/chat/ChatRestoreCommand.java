@@ -65,7 +65,7 @@ final class ChatRestoreCommand extends Command implements Callable<Void> {
       err().flush();
       keyFile.create(key, light.get() ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
     }
-    archive.restore(chat.storageWithHistory(), ChatBackupCommand.progress("restoring", err()));
+    archive.restore(chat.storage(), ChatBackupCommand.progress("restoring", err()));
     Archive.Contents contents = archive.contents();
     JsonObject json =
         ChatBackupCommand.json(key.address(), contents).put("skipped_files", contents.files());

@@ -33,7 +33,7 @@ final class DevicesCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       DevicesClient devices = link.chat().devices();
       link.await(devices.sync());
       if (forget.get() != null) {

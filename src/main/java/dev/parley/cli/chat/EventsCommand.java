@@ -31,7 +31,7 @@ final class EventsCommand extends Command implements Callable<Void> {
 
   @Override
   public Void call() throws InterruptedException {
-    try (BlockingClient link = chat.openWithEvents();
+    try (BlockingClient link = chat.openWithEventLoop();
         BlockingEvents events = link.events(after.get())) {
       while (true) {
         ChatEvent event = events.next();

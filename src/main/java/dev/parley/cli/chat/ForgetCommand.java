@@ -23,7 +23,11 @@ final class ForgetCommand extends Command implements Callable<Void> {
 
   @Override
   public Void call() throws IOException {
-    chat.forget(with.get());
+    if (all.get()) {
+      chat.storage().forgetAll();
+    } else {
+      chat.storage().forget(with.get(), chat.key().address());
+    }
     return null;
   }
 }

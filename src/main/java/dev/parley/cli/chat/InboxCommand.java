@@ -8,9 +8,9 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.client.history.Answer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
 import io.vertx.core.json.JsonObject;
@@ -40,7 +40,7 @@ final class InboxCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       link.sync();
       ChatClient client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;

@@ -10,7 +10,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.LineConsole;
 import dev.parley.cli.shell.LineEditor;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.store.ChatStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

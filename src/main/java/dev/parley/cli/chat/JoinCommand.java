@@ -13,6 +13,7 @@ import dev.parley.client.IdentityBlob;
 import dev.parley.client.chat.Account;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
@@ -57,7 +58,7 @@ final class JoinCommand extends Command implements Runnable {
     try (BlockingClient node =
         look.get() ? chat.openAnonymously(link.node()) : chat.open(link.node())) {
       if (look.get()) {
-        LinkPreview preview = node.await(node.chat().links().look(link));
+        LinkPreview preview = node.await(LinkClient.of(node.client()).look(link));
         print(preview, "This link leads to ");
         return;
       }

@@ -7,9 +7,9 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.chat.LockedOut;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -51,11 +51,10 @@ final class LostCommand extends Command implements Callable<Void> {
   }
 
   private void lockOut(NextKeyFile next, JoinLink by) throws IOException {
-    try (BlockingClient old =
-        by == null ? chat.openWithHistory() : chat.openWithHistory(by.node())) {
+    try (BlockingClient old = by == null ? chat.open() : chat.open(by.node())) {
       UserKeyFile file = next.exists() ? resume(next) : begin(next, old, by);
       SigningKey key = file.account().key();
-      ChatStorage storage = file.storageWithHistory();
+      ChatStorage storage = file.account().storage();
       KeyChangeClient changes = old.chat().keyChanges();
       LockedOut left =
           old.await(by == null ? changes.lockOut(key, storage) : changes.lockOut(key, storage, by));

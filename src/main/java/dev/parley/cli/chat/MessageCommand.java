@@ -33,10 +33,9 @@ abstract class MessageCommand extends Command implements Runnable {
     return new MessageLookup(link, in.get()).wholeId(id);
   }
 
-  /** It opens the history, so that a deleted text is erased there too. */
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       print(link.await(send(link)));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);

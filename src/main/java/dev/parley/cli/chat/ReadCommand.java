@@ -6,10 +6,10 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
-import dev.parley.client.history.Answer;
 import dev.parley.protocol.ReadPosition;
 
 /** {@code parley chat read}: prints a page of messages. */
@@ -33,7 +33,7 @@ final class ReadCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       link.sync();
       Answer<ChatPage> answer = link.await(link.chat().messages(with.get(), paging.messages()));
       chat.explain(answer);

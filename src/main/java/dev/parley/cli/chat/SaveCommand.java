@@ -34,7 +34,7 @@ final class SaveCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openForFiles()) {
+    try (BlockingClient link = chat.openWithEventLoop()) {
       MessageLookup lookup = new MessageLookup(link, with.get());
       ChatMessage found = lookup.file(Objects.requireNonNullElse(id.get(), ""));
       lookup.save(

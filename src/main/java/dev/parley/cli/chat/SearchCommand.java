@@ -12,7 +12,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -55,7 +55,7 @@ final class SearchCommand extends Command implements Runnable {
     if (words.get().isEmpty() && from.get() == null && in.get() == null) {
       throw wrongUsage("Missing required parameter: 'WORD'");
     }
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       CheckedSearch search = new CheckedSearch(link.chat());
       ChatPage page =
           link.await(
@@ -75,7 +75,7 @@ final class SearchCommand extends Command implements Runnable {
             .println(
                 chat.json() ? Printable.json(ChatJson.message(found)) : format.found(found, names));
       }
-      FetchText.notSearched(chat.storageWithHistory().history().fetched(), Instant.now())
+      FetchText.notSearched(link.await(link.chat().fetched()), Instant.now())
           .forEach(err()::println);
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + page.next());

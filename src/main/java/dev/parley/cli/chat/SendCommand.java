@@ -68,7 +68,7 @@ final class SendCommand extends Command implements Callable<Void> {
     }
     String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
     List<FileUpload> uploads = uploads();
-    try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openForFiles()) {
+    try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openWithEventLoop()) {
       // The dialog's timer may be known only to the other devices.
       link.syncIfDue();
       Hash replyTo =

@@ -2,6 +2,7 @@ package dev.parley.cli.key;
 
 import dev.parley.base.SecretFile;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
@@ -66,6 +67,7 @@ public final class NextKeyFile {
     if (node.isPresent()) {
       made.account().rememberNode(node.get());
     }
+    made.account().storage().release();
     show.accept(words);
     Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
     return keyFile().unlockedWith(key);
@@ -82,7 +84,7 @@ public final class NextKeyFile {
   }
 
   /**
-   * Moves the old key's files into a directory of their own, and the new ones into their place. The
+   * Moves the old key file into a directory of their own, and the new ones into their place. The
    * key file goes last each time, so it tells how far a crashed run has come.
    */
   public void moveInPlace() throws IOException {
@@ -101,27 +103,13 @@ public final class NextKeyFile {
     delete(directory);
   }
 
-  /** The old key stays, since it may be in use elsewhere. Its history has been copied. */
+  /** The old key stays, since it may be in use elsewhere. Its messages have been copied. */
   private void retire(Path into) throws IOException {
     Files.createDirectories(into);
-    delete(sibling(".history"));
-    // In this order a store goes before the lock file by which it is known.
-    for (Path one : list(file.getParent()).stream().sorted().toList()) {
-      if (isBeside(one) && isOwn(one.getFileName())) {
-        delete(into.resolve(one.getFileName()));
-        Files.move(one, into.resolve(one.getFileName()));
-      }
+    for (Path one : ChatStorage.filesBeside(file)) {
+      Files.deleteIfExists(one);
     }
     Files.move(file, into.resolve(file.getFileName()));
-  }
-
-  /** Whether a file is one of the device's stores, and not one of the user's, such as a backup. */
-  private boolean isOwn(Path name) {
-    String store = name.toString().replaceFirst("\\.lock$", "");
-    return Files.exists(directory.resolve(name))
-        || Files.exists(file.resolveSibling(store + ".lock"))
-        || store.equals(file.getFileName() + ".groups")
-        || store.equals(file.getFileName() + ".e2ee.d");
   }
 
   private boolean isBeside(Path one) {

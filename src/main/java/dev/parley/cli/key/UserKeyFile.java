@@ -5,9 +5,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Terminal;
 import dev.parley.client.chat.Account;
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.e2ee.EncryptedFile;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.node.FailureText;
@@ -154,16 +152,6 @@ public final class UserKeyFile {
     return Wallet.decrypt(wallet, passphrase().existing());
   }
 
-  /** The account's storage with the local history, in encrypted files next to the key file. */
-  public ChatStorage storageWithHistory() {
-    Path history = path().resolveSibling(path().getFileName() + ".history");
-    return account().storage().withHistory(LocalHistory.in(history, account().key()));
-  }
-
-  private Path devicePath() {
-    return path().resolveSibling(path().getFileName() + ".e2ee");
-  }
-
   private Duration keeping() {
     String minutes =
         Optional.ofNullable(keep.get())
@@ -177,8 +165,12 @@ public final class UserKeyFile {
 
   /** Creates the key file with a new passphrase. Never replaces an existing file. */
   public void create(SigningKey key, Wallet.Cost cost) {
-    // Fails early if the device file of another key is still there: it could not be decrypted.
-    new EncryptedFile(devicePath(), key).read();
+    if (ChatStorage.filesBeside(path()).stream().anyMatch(Files::exists)) {
+      // Fails early if they belong to another key.
+      ChatStorage left = ChatStorage.beside(path(), key, keys -> keys);
+      left.keys().read();
+      left.release();
+    }
     try {
       Wallet.create(path(), key, passphrase().chosen(), cost, new SecureRandom());
     } catch (FileAlreadyExistsException e) {
@@ -198,9 +190,11 @@ public final class UserKeyFile {
   /** Deletes the file that {@link #create} has just created. */
   void delete() {
     try {
+      account().storage().release();
       Files.deleteIfExists(path());
-      Files.deleteIfExists(devicePath());
-      Files.deleteIfExists(path().resolveSibling(devicePath().getFileName() + ".lock"));
+      for (Path one : ChatStorage.filesBeside(path())) {
+        Files.deleteIfExists(one);
+      }
     } catch (IOException e) {
       throw new Failure("cannot delete the key file " + path() + ": " + FailureText.of(e), e);
     }

@@ -5,9 +5,10 @@ import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -27,6 +28,9 @@ public final class BlockingClient implements AutoCloseable {
   private final Vertx vertx;
 
   private final ParleyClient client;
+  private final EncryptedClient encrypted;
+
+  /** Null for a command that does not chat. */
   private final ChatClient chat;
 
   /** Null if nothing is reported. */
@@ -34,13 +38,15 @@ public final class BlockingClient implements AutoCloseable {
 
   private BlockingClient(Vertx vertx, ParleyClient client, ChatStorage storage) {
     this.vertx = vertx;
-    this.chat = ChatClient.of(client, storage);
-    this.client = chat.encrypted().plain();
+    this.chat = storage == null ? null : ChatClient.of(client, storage);
+    this.encrypted =
+        chat == null ? EncryptedClient.of(client, DeviceStore.inMemory()) : chat.encrypted();
+    this.client = encrypted.plain();
   }
 
   /** A client without a user, for requests without a signature. */
   public static BlockingClient anonymous(URI node) {
-    return open(ClientOptions.of(node, SigningKey.random()), noStorage());
+    return open(ClientOptions.of(node, SigningKey.random()), null);
   }
 
   public static BlockingClient open(ClientOptions options, ChatStorage storage) {
@@ -53,14 +59,9 @@ public final class BlockingClient implements AutoCloseable {
     return new BlockingClient(null, ParleyClient.blocking(options), storage);
   }
 
-  /** The same for a command that does not chat, and so stores nothing. */
+  /** The same for a command that does not chat, and so stores nothing and stays at its node. */
   public static BlockingClient blocking(ClientOptions options) {
-    return blocking(options, noStorage());
-  }
-
-  /** A command about one node must not go on at another. */
-  private static ChatStorage noStorage() {
-    return ChatStorage.inMemory().withNodes(null);
+    return blocking(options, null);
   }
 
   /**
@@ -92,11 +93,14 @@ public final class BlockingClient implements AutoCloseable {
 
   /** The same client with encryption. */
   public EncryptedClient encrypted() {
-    return chat.encrypted();
+    return encrypted;
   }
 
   /** The nicknames or names of the users who have one and are not blocked. Only for showing. */
   public Map<Address, String> names(Collection<Address> users) {
+    if (chat == null) {
+      return await(encrypted.names(users));
+    }
     Map<Address, String> names = new TreeMap<>(await(chat.names(users)));
     Map<Address, String> nicknames = settings().nicknames();
     if (!nicknames.isEmpty()) {
@@ -148,7 +152,7 @@ public final class BlockingClient implements AutoCloseable {
           nodes.given().get(0) + " does not answer. Using " + nodes.current() + " instead.");
       err.flush();
     }
-    await(chat.close());
+    await(chat == null ? client.close() : chat.close());
     // Not chained to the line above: that future completes on an event loop that is closed here.
     if (vertx != null) {
       await(vertx.close());

@@ -5,6 +5,7 @@ import dev.parley.base.SecretFile;
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.e2ee.SecretCopy;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
@@ -47,6 +48,9 @@ public final class Account {
   private final JsonObject opened;
 
   private volatile Object node;
+
+  /** Null until it is needed. */
+  private ChatStorage storage;
 
   private Account(Path file, byte[] content, SigningKey key) {
     this.file = file;
@@ -125,13 +129,17 @@ public final class Account {
   }
 
   /**
-   * What this device stores for the user, in encrypted files beside the key file. A new device gets
-   * the secret from the key file, and a secret that is made or replaced later is written into it.
+   * What this device stores for the user, in the encrypted database {@code FILE.db} beside the key
+   * file. A new device gets the secret from the key file, and a secret that is made or replaced
+   * later is written into it.
    */
-  public ChatStorage storage() {
-    ChatStorage storage = ChatStorage.beside(file, key);
-    JsonObject copy = opened.getValue(SECRET) instanceof JsonObject json ? json : null;
-    return storage.withKeys(SecretCopy.keep(storage.keys(), key, copy, this::saveSecret));
+  public synchronized ChatStorage storage() {
+    if (storage == null) {
+      JsonObject copy = opened.getValue(SECRET) instanceof JsonObject json ? json : null;
+      storage =
+          ChatStorage.beside(file, key, keys -> SecretCopy.keep(keys, key, copy, this::saveSecret));
+    }
+    return storage;
   }
 
   /** The device has the secret too, so it goes on working with a key file that it can't write. */
@@ -144,7 +152,14 @@ public final class Account {
     }
   }
 
-  private synchronized void write(String field, Object value) throws IOException {
+  /** It has a lock of its own, since the storage calls it while that is locked. */
+  private void write(String field, Object value) throws IOException {
+    synchronized (opened) {
+      replace(field, value);
+    }
+  }
+
+  private void replace(String field, Object value) throws IOException {
     Path target = file.toRealPath();
     JsonObject json = parse(SecretFile.read(target, MAX_BYTES));
     if (!wallet(json).equals(wallet(opened))) {

@@ -129,7 +129,7 @@ public final class ChatList {
           .filter(chat -> chat != open)
           .forEach(chat -> chats.remove(chat.recipient));
     }
-    Chat chat = new Chat(recipient, reader, blocking.self());
+    Chat chat = new Chat(recipient, blocking.self(), reader::nowMs);
     chats.put(recipient, chat);
     return chat;
   }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param peerRead how far the peer of a dialog has read, as the node says; null if unknown
  * @param readPosition the position that marks this page as read, also its hidden messages in a
  *     group; 0 if there is nothing to mark
- * @param hasAllChanges false if the page is from the history alone, or so far in the past that not
+ * @param hasAllChanges false if no node has answered, or if the page is so far in the past that not
  *     all later messages were read: then it may show what was edited or deleted since
  */
 @Stable

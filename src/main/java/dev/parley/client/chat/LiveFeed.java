@@ -62,7 +62,7 @@ final class LiveFeed {
 
       model.chats.find(it.change().chat()).ifPresent(chat -> changed(chat, it.change()));
     } else if (event instanceof ChatEvent.KeysArrived it) {
-      model.chats.find(it.chat()).ifPresent(loader::decryptAgain);
+      model.chats.find(it.chat()).ifPresent(this::opened);
     } else if (event instanceof ChatEvent.Failed it) {
       model.listener.failed(it.cause());
     } else if (event instanceof ChatEvent.Other it) {
@@ -71,13 +71,18 @@ final class LiveFeed {
     model.listener.applied(event);
   }
 
+  private void opened(Chat chat) {
+    loader.reload(chat);
+    loader.loadTimer(chat);
+  }
+
   /** A change is not unread. Only the line about a new timer moves its chat up. */
   private void changed(Chat chat, ChatMessage change) {
     if (change.content() instanceof Content.Timer) {
-      chat.arrived(Entry.of(change));
+      chat.arrived(change);
       loader.loadTimer(chat);
     } else {
-      chat.changes.apply(change.content().targets());
+      loader.reload(chat);
     }
     loader.learnNames(change.users());
   }
@@ -124,7 +129,11 @@ final class LiveFeed {
   private void show(ChatMessage arrived) {
     boolean isKnown = model.chats.find(arrived.chat()).isPresent();
     Chat chat = model.chats.with(arrived.chat());
-    chat.arrived(Entry.of(arrived));
+    chat.arrived(arrived);
+    if (arrived.isLate() || chat.entries.stream().anyMatch(ChatMessage::missingBefore)) {
+      // It may be what other messages have missed or quote.
+      loader.reload(chat);
+    }
 
     model.typists.arrived(arrived);
     chat.encrypted = !(arrived.protection() instanceof Protection.None);
@@ -140,7 +149,8 @@ final class LiveFeed {
     } else if (chat == model.chats.open() && model.listener.isReading(chat)) {
       loader.markAllRead(chat);
     } else if (arrived.hlc() >= chat.joined) {
-      chat.unread++;
+      // The list may have counted it already.
+      chat.unread += arrived.hlc() > chat.listedHlc || arrived.isLate() || chat.unread == 0 ? 1 : 0;
       model.requests.announce(chat);
       if (arrived.mentionsUser() && !chat.isRequest()) {
         model.listener.mentioned(chat);

@@ -49,11 +49,9 @@ public record Outgoing(
    * A text of another chat. Its mentions become plain names: they name people of that chat, and the
    * words that they cover were never shown to the user.
    *
-   * @param files copies of its files
    * @param name of a mentioned user; empty if the address must stand for it
    */
-  static Outgoing forwarding(
-      Content.Text text, List<FileUpload> files, Function<Address, String> name) {
+  static Outgoing forwarding(Content.Text text, Function<Address, String> name) {
     Function<Mention, String> label =
         one -> {
           String words = one.isAll() ? "all" : name.apply(one.user());
@@ -62,7 +60,7 @@ public record Outgoing(
     return new Outgoing(
         Markdown.withLabels(text.text(), text.markup(), label),
         null,
-        files,
+        List.of(),
         new Markup(text.markup().markdown(), List.of()),
         true,
         WriteConcern.COMMITTED,

@@ -2,7 +2,6 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
@@ -42,15 +41,6 @@ public record Quote(
     this(id, author, text, null);
   }
 
-  /** As much of a text as a quote needs. Which of its mentions count is decided later. */
-  static Content.Text beginning(Content.Text whole) {
-    Content.Text plain = Markdown.withoutMarkers(whole);
-    String text = shorten(plain.text());
-    return plain
-        .withText(text)
-        .withMarkup(new Markup(false, within(text, plain.markup().mentions())));
-  }
-
   /** A mention that is cut stays one, so that none of the words under it are shown. */
   private static List<Mention> within(String text, List<Mention> mentions) {
     return mentions.stream()
@@ -75,7 +65,7 @@ public record Quote(
         message.author(),
         plain.summary(),
         plain.markup().mentions(),
-        MessageState.timeOrNull(view.disappearsAt()));
+        ChatMessage.timeOrNull(view.disappearsAt()));
   }
 
   static Quote unknown(Hash id) {

@@ -114,6 +114,11 @@ public record MessageView(
         .toList();
   }
 
+  /** Whether a delete counts for a text, also if that is erased by now. */
+  public static boolean deletes(Posted delete, Posted text, ChatFacts facts) {
+    return !deletes(text.id(), text, List.of(delete), facts).isEmpty();
+  }
+
   private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {
     return new MessageView(state, NOTHING, admin, 0, Reactions.NONE, false, disappearsAt, eraseAt);
   }

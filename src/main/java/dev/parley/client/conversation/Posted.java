@@ -6,6 +6,7 @@ import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * A verified message that a device has, as the rules see it. Times are Unix milliseconds.
@@ -116,6 +117,34 @@ public record Posted(
   public boolean hasDisappeared(long now) {
     long at = disappearsAt();
     return isText && (erased != null && erased.hasDisappeared() || at != 0 && at <= now);
+  }
+
+  /** The same text under the id and at the place of another attempt; see {@link Repeats}. */
+  public Posted movedTo(Hash otherId, long otherHlc) {
+    return new Posted(
+        otherId,
+        author,
+        ts,
+        otherHlc,
+        isText,
+        isEncrypted,
+        content,
+        receivedAt,
+        erased,
+        isShared,
+        directive);
+  }
+
+  /** The same change for another attempt of its target. */
+  public Posted aimedAt(Hash target) {
+    Content aimed = new Content.Delete(List.of(target));
+    if (content instanceof Content.Reaction reaction) {
+      aimed = new Content.Reaction(target, reaction.emoji());
+    } else if (content instanceof Content.Edit edit) {
+      aimed = new Content.Edit(target, edit.text(), edit.markup());
+    }
+    return new Posted(
+        id, author, ts, hlc, isText, isEncrypted, aimed, receivedAt, erased, isShared, directive);
   }
 
   /** The same message without its content. */

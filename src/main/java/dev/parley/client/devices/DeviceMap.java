@@ -137,12 +137,6 @@ public final class DeviceMap {
         });
   }
 
-  /** Copies what other settings say was deleted of a chat. */
-  @Internal
-  public void copyDeletion(Recipient chat, SharedSettings from) {
-    change(state -> state.put(from.state.row(EntryKind.DELETED, SharedSettings.key(chat))));
-  }
-
   void change(Consumer<MapState> change) {
     store.update(
         stored -> {

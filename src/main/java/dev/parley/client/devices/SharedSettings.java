@@ -131,6 +131,15 @@ public final class SharedSettings {
     return number(EntryKind.DELETED, key(chat)).orElse(-1L);
   }
 
+  /** The stamps of the later messages that the user has deleted with a chat. */
+  @Internal
+  public List<Long> deletedStamps(Recipient chat) {
+    Bytes value = state.value(EntryKind.DELETED, key(chat));
+    return value.isEmpty()
+        ? List.of()
+        : Deletion.of(value).singles().stream().map(EntryKind::u64).toList();
+  }
+
   /** The chats of which more is deleted than in earlier settings. */
   @Internal
   public List<Recipient> deletedSince(SharedSettings earlier) {

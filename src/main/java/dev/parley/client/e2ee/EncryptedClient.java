@@ -74,7 +74,6 @@ public final class EncryptedClient {
   private final KeyExchange exchange;
   private final MessageReader reader;
   private final MessageSender sender;
-  private final Previews previews;
 
   private EncryptedClient(
       ParleyClient given,
@@ -93,12 +92,11 @@ public final class EncryptedClient {
     exchange = new KeyExchange(client, device, store, keys, contacts, audiences, accepted);
     reader = new MessageReader(client, groups, audiences, exchange);
     sender = new MessageSender(client, device, contacts, audiences, exchange, reader);
-    previews = new Previews(client, groups, reader);
   }
 
   /** Creates a client for one device. */
   public static EncryptedClient of(ParleyClient client, DeviceStore store) {
-    return of(client, store, GroupCache.NONE);
+    return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
 
   /** Creates a client that need not download the ops of its groups again at each start. */
@@ -210,6 +208,13 @@ public final class EncryptedClient {
 
   /** Sends a message that every node can read, such as one to a client without encryption. */
   public Future<Sent> sendUnencrypted(Recipient to, Draft draft, WriteConcern concern) {
+    return sendUnencrypted(to, draft, concern, signed -> {});
+  }
+
+  /** The same with a {@link Delivery#onSigned}. */
+  @Internal
+  public Future<Sent> sendUnencrypted(
+      Recipient to, Draft draft, WriteConcern concern, Consumer<Message> onSigned) {
     return procedures.call(
         () -> {
           KeyChanges changes = roster.find();
@@ -217,7 +222,9 @@ public final class EncryptedClient {
             audiences.requireNotOut(peer.address(), changes);
           }
           Draft content = MessageSender.withEnd(draft, client.nowMs());
-          return new Sent(await(client.send(to, content, concern)), false, false, List.of());
+          Receipt receipt =
+              await(client.send(to, content, concern, 0, Draft.Conditions.NONE, onSigned));
+          return new Sent(receipt, false, false, List.of());
         });
   }
 
@@ -370,21 +377,6 @@ public final class EncryptedClient {
   @Internal
   public Future<Long> retentionMs() {
     return procedures.call(exchange.retention::find);
-  }
-
-  /**
-   * Lists conversations as {@link ParleyClient#conversations} does, with decrypted previews. One
-   * that cannot be decrypted stays as it is: without text, and with control. A group's title is
-   * taken from its signed ops, and it has no preview by an author who may not write in it.
-   */
-  public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
-    return procedures.call(
-        () -> {
-          await(keys.status());
-          ConversationPage page = await(client.conversations(only, limit, after));
-          roster.find();
-          return new ConversationPage(previews.open(page.conversations()), page.next());
-        });
   }
 
   /**

@@ -5,8 +5,6 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.client.Content;
-import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
@@ -17,7 +15,6 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -191,21 +188,5 @@ final class MessageReader {
         content.control(),
         message.directive(),
         message.signed());
-  }
-
-  /** Decrypts the preview of a conversation's newest message, if the device has its key. */
-  Optional<Draft> open(Conversation line) {
-    Preview last = line.last();
-    try {
-      return SealedControl.parse(last.control())
-          .flatMap(
-              control ->
-                  exchange
-                      .known(line.recipient())
-                      .key(control.keyId())
-                      .map(key -> control.open(key, line.chat(), last.author())));
-    } catch (Malformed e) {
-      return Optional.empty();
-    }
   }
 }

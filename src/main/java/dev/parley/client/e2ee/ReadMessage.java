@@ -4,6 +4,7 @@ import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 
 /**
@@ -35,10 +36,34 @@ public record ReadMessage(Message message, Message record, Protection protection
         || message.type() == KeyGrant.TYPE;
   }
 
+  /** The same without key requests, which a device keeps until it has answered them. */
+  @Internal
+  public boolean isOnlyForDevices() {
+    boolean isLinking = record.type() == LINKING && record.author().equals(record.peer());
+    return isLinking || isForDevices() && message.type() != KeyRequest.TYPE;
+  }
+
   /** Whether it has the type of shared settings, in any chat. */
   @Internal
   public boolean isSharedSettings() {
     return message.type() == SHARED_SETTINGS;
+  }
+
+  /** The same message without its text and its control. */
+  @Internal
+  public ReadMessage withoutContent() {
+    Message empty =
+        Message.stored(
+            message.key(),
+            message.chat(),
+            message.kind(),
+            message.peer(),
+            message.type(),
+            new byte[0],
+            Bytes.EMPTY,
+            message.directive(),
+            message.signed());
+    return new ReadMessage(empty, empty, protection);
   }
 
   /** What the message says. */

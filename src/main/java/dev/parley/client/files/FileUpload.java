@@ -1,5 +1,6 @@
 package dev.parley.client.files;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -189,6 +191,12 @@ public final class FileUpload {
   public FileUpload retryFor(Duration time) {
     patience = time;
     return this;
+  }
+
+  /** Where a later process finds the content; empty if it has no lasting place. */
+  @Internal
+  public Optional<Path> path() {
+    return Optional.ofNullable(path);
   }
 
   /** The file as the message will describe it, but with zeros as its key and id. */

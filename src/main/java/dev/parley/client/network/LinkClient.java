@@ -17,6 +17,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Joins groups and private networks by links, and makes, lists and revokes links. It needs none of
@@ -31,7 +34,10 @@ public final class LinkClient {
   private final LinkMaker maker;
   private final LinkRevoker revoker;
 
-  private LinkClient(ParleyClient client) {
+  private final BiConsumer<Hash, JoinLink> onJoin;
+
+  private LinkClient(ParleyClient client, BiConsumer<Hash, JoinLink> onJoin) {
+    this.onJoin = onJoin;
     this.client = client;
     this.procedures = client.procedures();
     this.lists = new Lists(client);
@@ -41,7 +47,16 @@ public final class LinkClient {
 
   /** Uses the client's key and nodes. A newcomer creates the client for {@link JoinLink#node}. */
   public static LinkClient of(ParleyClient client) {
-    return new LinkClient(client);
+    return new LinkClient(client, (chat, link) -> {});
+  }
+
+  /**
+   * A client that tells a listener of each group or network that the user joins. The listener may
+   * block.
+   */
+  @Internal
+  public LinkClient reportingJoins(BiConsumer<Hash, JoinLink> listener) {
+    return new LinkClient(client, listener);
   }
 
   /**
@@ -57,7 +72,14 @@ public final class LinkClient {
    * LinkRefusedException} if the link does not let the user in.
    */
   public Future<LinkPreview> join(JoinLink link) {
-    return procedures.call(() -> new Joining(client, link).join(Role.MEMBER));
+    return procedures.call(
+        () -> {
+          LinkPreview joined = new Joining(client, link).join(Role.MEMBER);
+          Stream.of(joined.network(), joined.group())
+              .filter(Objects::nonNull)
+              .forEach(to -> onJoin.accept(to.chat(), link));
+          return joined;
+        });
   }
 
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */

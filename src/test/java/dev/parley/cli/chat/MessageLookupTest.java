@@ -10,11 +10,12 @@ import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -37,7 +38,7 @@ class MessageLookupTest {
     try (ApiNode node = ApiNode.start(data);
         BlockingClient link =
             BlockingClient.blocking(
-                ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store))) {
+                ClientOptions.of(node.url(), alice), TestStorage.withKeys(store))) {
       FileUpload file = FileUpload.of("old.txt", new byte[10]);
       link.await(link.chat().send(self, Outgoing.of("").withFile(file)));
       // A page ends after eight messages of this size.

@@ -13,6 +13,8 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.TestWallet;
@@ -134,7 +136,7 @@ class AccountTest {
   @Test
   void a_secret_that_an_earlier_version_kept_beside_the_file_is_written_into_it()
       throws IOException {
-    OwnKeys.create(ChatStorage.beside(file, open(file).key()).keys(), new SecureRandom());
+    OwnKeys.create(TestStorage.beside(file, open(file).key()).keys(), new SecureRandom());
 
     assertThat(status(file)).isInstanceOf(KeyStatus.Ready.class);
 

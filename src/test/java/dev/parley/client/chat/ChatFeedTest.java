@@ -40,12 +40,11 @@ class ChatFeedTest {
               .get(0);
       ChatClient client =
           ChatClient.of(ParleyClient.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
-      ChatFeed feed = new ChatFeed(client.encrypted(), client.reader());
+      ChatFeed feed = new ChatFeed(client.reader(), client.devices(), false, () -> {});
       late.change(crew.path() + "/messages", page -> page.put("messages", new JsonArray()));
 
-      List<ChatEvent> first = await(feed.apply(new LiveEvent.NewMessage(null, crew, false, text)));
-      List<ChatEvent> second =
-          await(feed.apply(new LiveEvent.NewMessage(null, crew, false, grant)));
+      List<ChatEvent> first = feed.apply(new LiveEvent.NewMessage(null, crew, false, text));
+      List<ChatEvent> second = feed.apply(new LiveEvent.NewMessage(null, crew, false, grant));
 
       assertThat(first)
           .singleElement()

@@ -15,8 +15,8 @@ import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.client.history.HistoryDump;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class Chatters implements AutoCloseable {
 
   final Vertx vertx = Vertx.vertx();
-  private final Path directory;
+
   final TestClock clock = new TestClock();
   ApiNode node;
 
@@ -48,7 +48,7 @@ final class Chatters implements AutoCloseable {
   }
 
   Chatters(Path directory, Duration retention) {
-    this.directory = directory;
+
     this.node = ApiNode.keeping(retention, directory.resolve("node"), clock);
   }
 
@@ -57,9 +57,7 @@ final class Chatters implements AutoCloseable {
     final SigningKey key = SigningKey.random();
     final Address address = key.address();
     final Recipient dialog = new Recipient.Peer(address);
-    final ChatStorage storage =
-        ChatStorage.inMemory()
-            .withHistory(LocalHistory.in(directory.resolve(address.toString()), key));
+    final ChatStorage storage = ChatStorage.inMemory();
     final ChatClient chat;
 
     User() {
@@ -104,14 +102,14 @@ final class Chatters implements AutoCloseable {
           .key();
     }
 
-    /** Another program of this user, which has seen nothing yet and keeps no history. */
+    /** Another program of this user, which has seen nothing yet. */
     ChatClient withoutHistory() {
-      return start(storage.withHistory(null));
+      return start(TestStorage.withKeys(storage.keys()));
     }
 
-    /** All files of the history, decrypted. */
+    /** All that the storage has, decrypted. */
     String files() {
-      return HistoryDump.of(directory.resolve(address.toString()), key);
+      return TestStorage.dump(storage);
     }
 
     List<String> finds(String words) {

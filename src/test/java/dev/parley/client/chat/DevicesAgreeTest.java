@@ -17,6 +17,7 @@ import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

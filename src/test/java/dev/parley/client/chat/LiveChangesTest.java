@@ -70,7 +70,7 @@ class LiveChangesTest {
     await().untilAsserted(() -> thread.execute(assertion));
   }
 
-  private Entry entry(Hash id) {
+  private ChatMessage entry(Hash id) {
     return chat.entry(id).orElseThrow(AssertionError::new);
   }
 
@@ -116,7 +116,9 @@ class LiveChangesTest {
             model.delete(chat, List.of(entry(wrong)));
             model.setTimer(chat, Duration.ofDays(1));
 
-            assertThat(chat.entries()).extracting(Entry::text).containsExactly("the plan", "");
+            assertThat(chat.entries())
+                .extracting(ChatMessage::text)
+                .containsExactly("the plan", "");
             assertThat(entry(typo).reactions().counts()).hasSize(1);
             assertThat(chat.timer()).isEqualTo(Duration.ofDays(1));
           });
@@ -163,7 +165,7 @@ class LiveChangesTest {
 
     eventually(
         () -> {
-          assertThat(chat.entries()).extracting(Entry::id).containsExactly(reply);
+          assertThat(chat.entries()).extracting(ChatMessage::id).containsExactly(reply);
           assertThat(entry(reply).quote().isKnown()).isFalse();
         });
     // The files cannot be read while one of them is being replaced.

@@ -9,6 +9,7 @@ import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;

@@ -113,6 +113,6 @@ class MisleadingMentionAttackTest {
   }
 
   private String storedPreview() {
-    return bob.storage.history().conversations().get(0).last().text();
+    return bob.chat.reader().view().row(bob.storage.chats().get(mallory.dialog)).last().text();
   }
 }

@@ -74,7 +74,7 @@ class ModelFilesTest {
       thread.execute(() -> assertThat(model.cancel(chat)).isTrue());
 
       eventually(() -> assertThat(refused).containsExactly("sending a.bin was cancelled"));
-      eventually(() -> assertThat(chat.entries()).map(Entry::text).containsExactly("short"));
+      eventually(() -> assertThat(chat.entries()).map(ChatMessage::text).containsExactly("short"));
     }
   }
 

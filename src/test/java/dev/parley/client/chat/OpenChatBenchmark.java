@@ -12,6 +12,8 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.TestSealer;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
@@ -118,10 +120,10 @@ public final class OpenChatBenchmark {
           ROUNDS,
           one -> one.read(one.reader.storage, 100, false));
       compare(
-          "newest 100, without a history",
+          "newest 100, into an empty history",
           dialogs,
           ROUNDS,
-          one -> one.read(one.reader.storage.withHistory(null), 100, false));
+          one -> one.read(TestStorage.withKeys(one.reader.storage.keys()), 100, false));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.GroupUpdate.Action;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

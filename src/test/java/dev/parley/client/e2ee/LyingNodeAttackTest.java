@@ -171,7 +171,7 @@ class LyingNodeAttackTest {
 
   @Test
   void the_users_own_removal_cannot_be_taken_back_after_a_restart() {
-    GroupCache cache = GroupCache.in(data.resolve("groups"), alice.key());
+    GroupCache cache = new GroupCache(DeviceStore.inMemory());
     ParleyClient plain = alice.client().plain();
     alice =
         new TestDevice(alice.key(), alice.store(), EncryptedClient.of(plain, alice.store(), cache));

@@ -11,12 +11,13 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
@@ -258,12 +259,8 @@ class MissingKeysTest {
   }
 
   @Test
-  void a_message_is_stored_undecrypted_and_opens_when_its_key_comes_though_the_node_has_lost_it(
-      @TempDir Path directory) {
-    ChatStorage storage =
-        ChatStorage.inMemory()
-            .withKeys(ben.store())
-            .withHistory(LocalHistory.in(directory, ben.key()));
+  void a_message_is_stored_undecrypted_and_opens_when_its_key_comes_though_the_node_has_lost_it() {
+    ChatStorage storage = TestStorage.withKeys(ben.store());
     Hash group = ada.createsGroup(false, ben);
     Recipient to = new Recipient.Group(group);
     ChatKey key = ChatKey.random(ada.audience(group).state(), CLOCK.millis(), false);
@@ -275,8 +272,13 @@ class MissingKeysTest {
         ChatClient.of(ben.client().plain(), storage)
             .messages(to, new MessageFilter(5, null, 0, 1, false)));
 
-    assertThat(storage.search("kept", MessageFilter.latest(5)).messages()).hasSize(1);
-    assertThat(storage.history().undecrypted().of(group)).isEmpty();
+    assertThat(
+            await(
+                    ChatClient.of(ben.client().plain(), storage)
+                        .search("kept", MessageFilter.latest(5)))
+                .messages())
+        .hasSize(1);
+    assertThat(storage.history().needingKeys(group, Position.END)).isEmpty();
   }
 
   @Test

@@ -230,7 +230,7 @@ class FileClientTest {
   }
 
   private List<Entry> journal() {
-    return new UploadJournal(ada.storage().uploads()).entries(entry -> true);
+    return new UploadJournal(ada.storage().document("uploads")).entries(entry -> true);
   }
 
   @Test
@@ -304,7 +304,7 @@ class FileClientTest {
     FileUpload upload = FileUpload.of("a.bin", LONG);
     Hash id = interrupt(upload);
     assertThat(ada.isLive(id)).isTrue();
-    UploadJournal journal = new UploadJournal(ada.storage().uploads());
+    UploadJournal journal = new UploadJournal(ada.storage().document("uploads"));
     journal.remove(List.of(id));
     journal.add(upload.sealed, null, System.currentTimeMillis() - Duration.ofHours(25).toMillis());
 

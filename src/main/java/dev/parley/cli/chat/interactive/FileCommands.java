@@ -2,7 +2,7 @@ package dev.parley.cli.chat.interactive;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileException;
@@ -49,11 +49,8 @@ final class FileCommands {
   void save(String number) {
     Chat chat = model.requireOpen();
     int wanted = number.isEmpty() ? chat.newestFile() : parse(number);
-    Entry entry = chat.file(wanted).orElseThrow(() -> new Malformed("there is no such file"));
-    List<FileDownload> files =
-        entry.files().stream()
-            .map(file -> FileDownload.of(chat.recipient(), entry.author(), file))
-            .toList();
+    ChatMessage entry = chat.file(wanted).orElseThrow(() -> new Malformed("there is no such file"));
+    List<FileDownload> files = entry.downloads();
     fetching.addAll(files);
     save(files, 0, null);
   }

@@ -12,8 +12,8 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatList;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatModel;
-import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
@@ -62,7 +62,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   protected abstract void show(List<String> lines);
 
   /** Offers the user a command for a message, to change it and then run it. */
-  protected abstract void offer(Chat chat, Entry message, String command);
+  protected abstract void offer(Chat chat, ChatMessage message, String command);
 
   /** Shows an error. */
   protected void warn(String text) {
@@ -88,7 +88,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   }
 
   /** Whether to delete a message now. Otherwise the user is asked first. */
-  protected boolean confirmDelete(Chat chat, Entry message) {
+  protected boolean confirmDelete(Chat chat, ChatMessage message) {
     return true;
   }
 
@@ -150,7 +150,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   }
 
   /** How to save the files of a message; empty while it is pending. */
-  public static String saveCommand(Chat chat, Entry entry) {
+  public static String saveCommand(Chat chat, ChatMessage entry) {
     int number = chat.fileNumber(entry);
     return number == 0 ? "" : "  /save " + number;
   }

@@ -83,7 +83,9 @@ public final class LineChat {
     }
     int unsent = model.core.unsent();
     if (unsent > 0) {
-      model.warn(unsent == 1 ? "1 message was not sent." : unsent + " messages were not sent.");
+      model.warn(
+          (unsent == 1 ? "1 message was" : unsent + " messages were")
+              + " not sent. The next `parley chat` tries again.");
     }
     return Optional.of(
         input instanceof Input.Interrupted ? LineConsole.INTERRUPTED : unsent > 0 ? 1 : 0);

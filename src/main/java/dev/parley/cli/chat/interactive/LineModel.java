@@ -8,7 +8,6 @@ import dev.parley.cli.shell.LineConsole;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.Progress;
 import dev.parley.client.Content;
-import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
@@ -16,7 +15,6 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatModel.Connection;
-import dev.parley.client.chat.Entry;
 import dev.parley.protocol.Address;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
@@ -117,7 +115,7 @@ final class LineModel extends InteractiveModel {
   }
 
   @Override
-  protected void offer(Chat chat, Entry message, String command) {
+  protected void offer(Chat chat, ChatMessage message, String command) {
     tell("Type it with your changes: " + command);
   }
 
@@ -169,7 +167,7 @@ final class LineModel extends InteractiveModel {
     if (chats.isBlocked(chat)) {
       print(Notices.hidden(chat.recipient(), "/unblock"));
     }
-    List<Entry> all = List.copyOf(chat.entries());
+    List<ChatMessage> all = List.copyOf(chat.entries());
     int from = Math.max(0, all.size() - recalled);
     lines(chat)
         .page(
@@ -194,20 +192,18 @@ final class LineModel extends InteractiveModel {
       afterNames(() -> printChange(it.change()));
     } else if (event instanceof ChatEvent.Other it && it.event() instanceof GroupChange change) {
       changed(change);
-    } else if (event instanceof ChatEvent.Other it && it.event() instanceof LiveEvent.Resync) {
-      tell("You may have missed messages: /inbox");
     }
   }
 
   /** The user's own messages are printed only if there is more to say than what was typed. */
   private void arrived(ChatMessage message) {
-    Entry entry = Entry.of(message);
+    ChatMessage entry = message;
     if (!message.own() || !entry.files().isEmpty() || !entry.remark().isEmpty()) {
       chats.find(message.chat()).ifPresent(chat -> afterNames(() -> printArrived(chat, entry)));
     }
   }
 
-  private void printArrived(Chat chat, Entry entry) {
+  private void printArrived(Chat chat, ChatMessage entry) {
     // One call, so that nothing comes between a quote and its reply.
     console.show(String.join("\n", lines(chat).of(label(chat, entry.author()), entry)));
     if (entry.content() instanceof Content.Moved moved) {

@@ -10,7 +10,7 @@ import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -43,7 +43,7 @@ public final class MessageCommands {
 
   void reply(String text) {
     Chat chat = model.requireOpen();
-    Entry original = target(chat, chat.lastReceived(model.self), "reply to");
+    ChatMessage original = target(chat, chat.lastReceived(model.self), "reply to");
     require(original.deletedBy() == null, "this message was deleted");
     send(Outgoing.of(text).withReplyTo(original.id()));
   }
@@ -51,7 +51,7 @@ public final class MessageCommands {
   /** Reacts. The same emoji again, or none, takes the reaction back. */
   public void react(String typed) {
     Chat chat = model.requireOpen();
-    Entry entry = target(chat, chat.lastReceived(model.self), "react to");
+    ChatMessage entry = target(chat, chat.lastReceived(model.self), "react to");
     require(entry.actions().react(), "you can't react to this message");
     String own =
         entry.reactions().counts().stream()
@@ -66,7 +66,7 @@ public final class MessageCommands {
   /** Edits a message. Without a text, it offers the old one. */
   public void edit(String text) {
     Chat chat = model.requireOpen();
-    Entry entry = target(chat, lastOwn(chat), "edit");
+    ChatMessage entry = target(chat, lastOwn(chat), "edit");
     require(entry.actions().edit(), "you can't edit this message");
     if (text.isEmpty()) {
       model.offer(chat, entry, "/edit " + asTyped(entry));
@@ -77,7 +77,7 @@ public final class MessageCommands {
   }
 
   /** The text with the names by which its mentions are found again. */
-  private String asTyped(Entry entry) {
+  private String asTyped(ChatMessage entry) {
     return ContentText.withNames(
         (Content.Text) entry.content(),
         user ->
@@ -88,7 +88,7 @@ public final class MessageCommands {
 
   public void delete() {
     Chat chat = model.requireOpen();
-    Entry entry = target(chat, lastOwn(chat), "delete");
+    ChatMessage entry = target(chat, lastOwn(chat), "delete");
     require(entry.actions().delete(), "you can't delete this message");
     if (model.confirmDelete(chat, entry)) {
       queued(model.core.delete(chat, List.of(entry)));
@@ -97,9 +97,9 @@ public final class MessageCommands {
 
   void forward(Chat to) {
     Chat from = model.requireOpen();
-    Entry entry = target(from, from.lastReceived(model.self), "forward");
+    ChatMessage entry = target(from, from.lastReceived(model.self), "forward");
     require(entry.actions().forward(), "you can't forward this message");
-    queued(model.core.forward(from, entry, to));
+    queued(model.core.forward(entry, to));
     model.tell("Forwarding to " + model.names.of(to) + '.');
   }
 
@@ -119,7 +119,7 @@ public final class MessageCommands {
     queued(model.core.setTimer(chat, timer));
   }
 
-  private Optional<Entry> lastOwn(Chat chat) {
+  private Optional<ChatMessage> lastOwn(Chat chat) {
     return chat.entries().descendingSet().stream()
         .filter(entry -> entry.author().equals(model.self))
         .filter(entry -> entry.content() instanceof Content.Text && entry.deletedBy() == null)
@@ -127,9 +127,9 @@ public final class MessageCommands {
   }
 
   /** If the chosen message has disappeared, no other one takes its place. */
-  private Entry target(Chat chat, Optional<Entry> latest, String verb) {
+  private ChatMessage target(Chat chat, Optional<ChatMessage> latest, String verb) {
     Optional<Hash> chosen = model.chosen(chat);
-    Entry entry =
+    ChatMessage entry =
         chosen.isEmpty()
             ? latest.orElseThrow(() -> new Malformed("there is no message to " + verb))
             : chat.entry(chosen.get()).orElseThrow(() -> new Malformed("this message is gone"));

@@ -2,7 +2,7 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Names;
 import dev.parley.client.network.Colleague;
 import java.time.ZoneId;
@@ -53,7 +53,7 @@ final class ChoiceView {
     if (line.message() == null) {
       return chat;
     }
-    Entry message = line.message();
+    ChatMessage message = line.message();
     return TimeText.DATE.format(message.time().atZone(zone))
         + "  "
         + chat

@@ -10,7 +10,6 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatModel;
-import dev.parley.client.chat.Entry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -126,9 +125,7 @@ final class Finder {
     }
     model.choice =
         new Choice(
-            found.stream()
-                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one), null))
-                .toList(),
+            found.stream().map(one -> new Line(model.chats.with(one.chat()), one, null)).toList(),
             0);
     if (!words.equals(words())) {
       search();

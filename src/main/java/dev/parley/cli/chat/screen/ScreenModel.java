@@ -5,7 +5,7 @@ import dev.parley.cli.chat.text.FetchText;
 import dev.parley.client.chat.BackgroundFetch;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.protocol.Hash;
 import java.util.List;
@@ -113,7 +113,7 @@ final class ScreenModel extends InteractiveModel {
   }
 
   @Override
-  protected void offer(Chat chat, Entry message, String command) {
+  protected void offer(Chat chat, ChatMessage message, String command) {
     pane(chat).prepare(message, command);
   }
 
@@ -124,7 +124,7 @@ final class ScreenModel extends InteractiveModel {
 
   /** The user confirms by running the command that this method has offered. */
   @Override
-  protected boolean confirmDelete(Chat chat, Entry message) {
+  protected boolean confirmDelete(Chat chat, ChatMessage message) {
     if (pane(chat).chosen != null && !pane(chat).isChoosing) {
       return true;
     }
@@ -153,7 +153,7 @@ final class ScreenModel extends InteractiveModel {
   }
 
   /** Opens a conversation at a message, and loads earlier pages until that is found. */
-  void open(Chat chat, Entry message) {
+  void open(Chat chat, ChatMessage message) {
     pane(chat).place = null;
     pane(chat).wanted = message;
     core.open(chat);
@@ -178,7 +178,7 @@ final class ScreenModel extends InteractiveModel {
       core.loadEarlier(chat);
       return;
     }
-    Entry found = chat.entries().ceiling(pane.wanted);
+    ChatMessage found = chat.entries().ceiling(pane.wanted);
     pane.place = found == null ? null : new Pane.ScrollPosition(found, 0);
     pane.wanted = null;
   }

@@ -8,7 +8,7 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Names;
 import dev.parley.client.conversation.ChatTimer;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.FetchProgress;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.time.ZoneId;

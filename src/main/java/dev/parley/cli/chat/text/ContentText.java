@@ -6,7 +6,6 @@ import dev.parley.client.Draft;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.conversation.ChatTimer;
@@ -83,7 +82,7 @@ public final class ContentText {
   }
 
   /** The remarks after a message, each in parentheses. */
-  public static List<String> notes(Entry entry, Function<Instant, String> time) {
+  public static List<String> notes(ChatMessage entry, Function<Instant, String> time) {
     return Stream.of(
             entry.editedAt() == null ? "" : "edited",
             entry.disappearsAt() == null ? "" : "disappears " + time.apply(entry.disappearsAt()),
@@ -101,7 +100,7 @@ public final class ContentText {
   public static String change(ChatMessage change, Function<Address, String> name) {
     // A delete that nodes carry out is never encrypted.
     boolean erases = !change.read().record().directive().erases().isEmpty();
-    String remark = erases ? "" : Entry.of(change).remark();
+    String remark = erases ? "" : change.remark();
     return name.apply(change.author())
         + ' '
         + action(change.content(), name)
@@ -130,7 +129,7 @@ public final class ContentText {
    * @param last the last of them
    * @param hasMore whether there may be more of them, which are not loaded
    */
-  public static String undecrypted(Entry last, int count, boolean hasMore) {
+  public static String undecrypted(ChatMessage last, int count, boolean hasMore) {
     String messages =
         (hasMore ? "at least " : "") + (count == 1 ? "1 message" : count + " messages");
     return Character.toUpperCase(last.remark().charAt(0))

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.text;
 
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.FetchProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.parley.cli.chat.text;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Content;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.protocol.Address;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public record MessageLines(
     Address self,
     DateTimeFormatter form,
     Function<Address, String> name,
-    Function<Entry, String> save) {
+    Function<ChatMessage, String> save) {
 
   /**
    * The lines of several messages. One below the user's last message says that it was read.
@@ -33,15 +33,15 @@ public record MessageLines(
    * @param hasEarlier whether the chat has messages before these
    */
   public List<String> page(
-      List<Entry> oldestFirst,
+      List<ChatMessage> oldestFirst,
       boolean hasEarlier,
-      Function<Entry, String> prefix,
-      Function<Entry, Optional<ReadReceipt>> receipt) {
-    int lastOwn = oldestFirst.stream().map(Entry::author).toList().lastIndexOf(self);
+      Function<ChatMessage, String> prefix,
+      Function<ChatMessage, Optional<ReadReceipt>> receipt) {
+    int lastOwn = oldestFirst.stream().map(ChatMessage::author).toList().lastIndexOf(self);
     List<String> lines = new ArrayList<>();
     int locked = 0;
     for (int i = 0; i < oldestFirst.size(); i++) {
-      Entry entry = oldestFirst.get(i);
+      ChatMessage entry = oldestFirst.get(i);
       if (entry.isUndecrypted()) {
         locked++;
         if (i + 1 == oldestFirst.size() || !oldestFirst.get(i + 1).isUndecrypted()) {
@@ -59,7 +59,7 @@ public record MessageLines(
   }
 
   /** A quote, a gap and reactions have lines of their own, which a text cannot imitate. */
-  public List<String> of(String prefix, Entry entry) {
+  public List<String> of(String prefix, ChatMessage entry) {
     List<String> lines = new ArrayList<>();
     if (entry.missingBefore()) {
       lines.add("-- " + ContentText.MISSING);
@@ -77,7 +77,7 @@ public record MessageLines(
     return lines.stream().map(Printable::of).toList();
   }
 
-  private String text(Entry entry) {
+  private String text(ChatMessage entry) {
     if (entry.deletedBy() != null) {
       return ContentText.deleted(entry.author(), entry.deletedBy(), name);
     }

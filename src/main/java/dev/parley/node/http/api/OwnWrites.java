@@ -1,5 +1,6 @@
 package dev.parley.node.http.api;
 
+import static dev.parley.client.Procedures.await;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;

@@ -14,10 +14,10 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Names;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -59,11 +59,8 @@ class LineChatTest {
   void start() throws IOException {
     node = ApiNode.start(data);
     aliceLink =
-        BlockingClient.open(
-            ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store()));
-    bobLink =
-        BlockingClient.open(
-            ClientOptions.of(node.url(), bob), ChatStorage.inMemory().withKeys(store()));
+        BlockingClient.open(ClientOptions.of(node.url(), alice), TestStorage.withKeys(store()));
+    bobLink = BlockingClient.open(ClientOptions.of(node.url(), bob), TestStorage.withKeys(store()));
     aliceLink.await(aliceLink.encrypted().keys().check());
     bobLink.await(bobLink.encrypted().keys().check());
     chat(true);

@@ -15,7 +15,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -23,9 +22,9 @@ import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -71,9 +70,7 @@ class ChatWindowTest {
   }
 
   private ChatClient client(SigningKey user) {
-    ChatStorage storage =
-        ChatStorage.inMemory()
-            .withHistory(LocalHistory.in(data.resolve(user.address().toString()), user));
+    ChatStorage storage = ChatStorage.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     ChatClient client = ChatClient.create(vertx, ClientOptions.of(node.url(), user), storage);
     await(client.encrypted().keys().status());

@@ -1,7 +1,7 @@
 package org.example.bot;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.rxjava3.ChatClient;
 import io.reactivex.rxjava3.core.Completable;

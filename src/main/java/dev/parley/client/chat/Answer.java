@@ -1,0 +1,18 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.Stable;
+
+/**
+ * A page from the device's store, after an attempt to bring that up to date.
+ *
+ * @param failure why the node did not answer, or why its answer could not be stored; null if all
+ *     went well
+ */
+@Stable
+public record Answer<T>(T page, Throwable failure) {
+
+  /** Whether the page has only what this device had before. */
+  public boolean isLocal() {
+    return failure != null;
+  }
+}
