@@ -1,16 +1,18 @@
 package dev.parley.client;
 
 import dev.parley.base.Emoji;
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
-/**
- * What a message says. Switch over its {@link #type}, so that the compiler finds every place that a
- * new type needs.
- */
+/** What a message says. Each kind of message is a record here, and a row in {@link Type}. */
 @Stable
 public sealed interface Content {
 
@@ -19,27 +21,39 @@ public sealed interface Content {
    */
   int MAX_TEXT_BYTES = 42 * 1024;
 
-  /** The types of content, with their {@code msg_type}. */
+  /** The table of the kinds of message: the {@code msg_type}, what it is for, and its parser. */
   enum Type {
-    TEXT(0, true),
+    TEXT(0, Use.SHOWN, Text::parse),
+    MOVED(10, Use.SHOWN, Moved::parse),
+    REACTION(11, Use.RESPONSE, Reaction::parse),
+    EDIT(12, Use.CHANGE, Edit::parse),
+    DELETE(13, Use.CHANGE, Delete::parse),
+    TIMER(14, Use.SHOWN, Timer::parse),
+    UNKNOWN(-1, Use.SHOWN, fields -> Optional.empty()),
+    UNREADABLE(-1, Use.SHOWN, fields -> Optional.empty());
 
-    MOVED(10, true),
-    REACTION(11, false),
-    EDIT(12, false),
-    DELETE(13, false),
-    TIMER(14, true),
-    UNKNOWN(-1, true),
-    UNREADABLE(-1, true);
+    private enum Use {
+      /** People see it as a line in the chat. */
+      SHOWN,
+      /** It changes other messages, and has no line of its own. */
+      CHANGE,
+      /** A change that the readers of a channel may send too. */
+      RESPONSE
+    }
 
     private static final int SEALED = 3;
     private static final int LAST_RESERVED = 9;
 
     private final int number;
-    private final boolean isShown;
+    private final Use use;
 
-    Type(int number, boolean isShown) {
+    /** Its result is empty if the fields are malformed. */
+    private final Function<Draft, Optional<Content>> parser;
+
+    Type(int number, Use use, Function<Draft, Optional<Content>> parser) {
       this.number = number;
-      this.isShown = isShown;
+      this.use = use;
+      this.parser = parser;
     }
 
     /** The type with this {@code msg_type}, or {@link #UNKNOWN}. */
@@ -69,12 +83,17 @@ public sealed interface Content {
 
     /** Whether people see it as a message in the chat. Otherwise it is meant for their clients. */
     public boolean isShown() {
-      return isShown;
+      return use == Use.SHOWN;
     }
 
-    /** Whether it changes other messages: a reaction, an edit or a delete. */
+    /** Whether it changes other messages, as a reaction, an edit and a delete do. */
     public boolean isChange() {
-      return this == REACTION || this == EDIT || this == DELETE;
+      return !isShown();
+    }
+
+    /** Whether somebody who only reads a channel may send it too. */
+    public boolean isResponse() {
+      return use == Use.RESPONSE;
     }
   }
 
@@ -90,9 +109,15 @@ public sealed interface Content {
     return null;
   }
 
-  /** The ids of the messages that it changes; empty unless it is a reaction, edit or delete. */
+  /** The ids of the messages that it changes; empty unless it {@link Type#isChange is a change}. */
   default List<Hash> targets() {
     return List.of();
+  }
+
+  /** The same change for one other message. Each kind that has {@link #targets} overrides it. */
+  @Internal
+  default Content withTarget(Hash other) {
+    return this;
   }
 
   /** How to show its {@link #text}. */
@@ -115,13 +140,15 @@ public sealed interface Content {
    *
    * @throws IllegalArgumentException if it is {@link Unreadable}
    */
-  default Draft toDraft() {
-    return ContentCodec.encode(this);
-  }
+  Draft toDraft();
 
   /** Parses the fields of a message. What is malformed becomes {@link Unknown}. */
   static Content of(Draft fields) {
-    return ContentCodec.decode(fields);
+    return Type.of(fields.type()).parser.apply(fields).orElseGet(() -> new Unknown(fields));
+  }
+
+  private static Draft draft(Content content, Bytes control) {
+    return new Draft(content.text(), content.type().number(), control);
   }
 
   /**
@@ -144,7 +171,7 @@ public sealed interface Content {
       implements Content {
 
     public Text {
-      ContentCodec.checkTimer(timer);
+      Timer.check(timer);
       if (files.size() > Attachment.MAX_FILES) {
         throw new Malformed("a message can have at most " + Attachment.MAX_FILES + " files");
       }
@@ -157,6 +184,47 @@ public sealed interface Content {
 
     public static Text of(String text) {
       return new Text(text, null, List.of());
+    }
+
+    /** Without a text and a file it has only items that a newer version may know. */
+    private static Optional<Content> parse(Draft fields) {
+      if (fields.control().isEmpty()) {
+        return Optional.of(of(fields.text()));
+      }
+      List<Attachment> files = Attachment.in(fields.control());
+      if (fields.text().isEmpty() && files.isEmpty()) {
+        return Optional.empty();
+      }
+      ContentItems items = new ContentItems(fields.control());
+      return Optional.of(
+          new Text(
+              fields.text(),
+              items.target().orElse(null),
+              files,
+              items.markup(fields.text()),
+              items.isForwarded(),
+              items.timer().orElse(Duration.ZERO),
+              items.previous().orElse(null)));
+    }
+
+    @Override
+    public Draft toDraft() {
+      ContentItems items = new ContentItems();
+      if (replyTo != null) {
+        items.addTargets(List.of(replyTo));
+      }
+      files.forEach(items::addFile);
+      if (!timer.isZero()) {
+        items.addTimer(timer);
+      }
+      items.addMarkup(text, markup);
+      if (forwarded) {
+        items.addForwarded();
+      }
+      if (previous != null) {
+        items.addPrevious(previous);
+      }
+      return draft(this, items.encode());
     }
 
     public Text withText(String newText) {
@@ -236,6 +304,23 @@ public sealed interface Content {
       return emoji.isEmpty() || Emoji.isOne(emoji);
     }
 
+    private static Optional<Content> parse(Draft fields) {
+      return new ContentItems(fields.control())
+          .target()
+          .filter(target -> isValid(fields.text()))
+          .map(target -> new Reaction(target, fields.text()));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets()).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Reaction(other, emoji);
+    }
+
     @Override
     public Type type() {
       return Type.REACTION;
@@ -264,6 +349,23 @@ public sealed interface Content {
    */
   record Edit(Hash target, String text, Markup markup) implements Content {
 
+    private static Optional<Content> parse(Draft fields) {
+      ContentItems items = new ContentItems(fields.control());
+      return items
+          .target()
+          .map(target -> new Edit(target, fields.text(), items.markup(fields.text())));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets()).addMarkup(text, markup).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Edit(other, text, markup);
+    }
+
     @Override
     public Type type() {
       return Type.EDIT;
@@ -287,6 +389,21 @@ public sealed interface Content {
       targets = List.copyOf(targets);
     }
 
+    private static Optional<Content> parse(Draft fields) {
+      List<Hash> targets = new ContentItems(fields.control()).targets();
+      return targets.isEmpty() ? Optional.empty() : Optional.of(new Delete(targets));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Delete(List.of(other));
+    }
+
     @Override
     public Type type() {
       return Type.DELETE;
@@ -300,8 +417,25 @@ public sealed interface Content {
    */
   record Timer(Duration duration) implements Content {
 
+    private static final long MAX_SECONDS = 0xffff_ffffL;
+
     public Timer {
-      ContentCodec.checkTimer(duration);
+      check(duration);
+    }
+
+    private static void check(Duration timer) {
+      if (timer.isNegative() || timer.toNanosPart() != 0 || timer.toSeconds() > MAX_SECONDS) {
+        throw new Malformed("timer", "must be 0 to " + MAX_SECONDS + " whole seconds");
+      }
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      return new ContentItems(fields.control()).timer().map(Timer::new);
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTimer(duration).encode());
     }
 
     @Override
@@ -312,6 +446,17 @@ public sealed interface Content {
 
   /** The author says that another group replaces this one. */
   record Moved(Hash chat) implements Content {
+
+    private static Optional<Content> parse(Draft fields) {
+      return fields.control().length() == Hash.LENGTH
+          ? Optional.of(new Moved(Hash.of(fields.control().toArray())))
+          : Optional.empty();
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, Bytes.of(chat.toArray()));
+    }
 
     @Override
     public Type type() {
@@ -329,6 +474,11 @@ public sealed interface Content {
   record Unknown(Draft fields) implements Content {
 
     @Override
+    public Draft toDraft() {
+      return fields.with(Directive.NONE);
+    }
+
+    @Override
     public Type type() {
       return Type.UNKNOWN;
     }
@@ -341,6 +491,11 @@ public sealed interface Content {
 
   /** Encrypted content that this device cannot decrypt. */
   record Unreadable() implements Content {
+
+    @Override
+    public Draft toDraft() {
+      throw new IllegalArgumentException("unreadable content can't be sent");
+    }
 
     @Override
     public Type type() {

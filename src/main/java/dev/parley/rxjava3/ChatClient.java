@@ -8,6 +8,7 @@ import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
@@ -94,6 +95,11 @@ public final class ChatClient {
   /** Sends a text, a file or both. */
   public Single<Sent> send(Recipient to, Outgoing message) {
     return single(() -> delegate.send(to, message));
+  }
+
+  /** Sends a kind of message that has no method of its own. */
+  public Single<Sent> send(Recipient to, Content content) {
+    return single(() -> delegate.send(to, content));
   }
 
   /** Answers a message in its chat. Readers see the message quoted above the answer. */

@@ -194,6 +194,18 @@ public final class ChatClient {
   }
 
   /**
+   * Sends a kind of message that has no method of its own. An application sends its own kinds as
+   * {@link Content.Unknown}. They are encrypted, but only texts disappear with the chat's timer.
+   */
+  public Future<Sent> send(Recipient to, Content content) {
+    if (content instanceof Content.Text text) {
+      return procedures.call(
+          () -> writer.send(to, text, Outgoing.of(text.text()), new ChatWriter.Attempts()));
+    }
+    return change(to, () -> content);
+  }
+
+  /**
    * Reacts to a message. It replaces the user's earlier reaction to it.
    *
    * @param emoji one emoji, or empty to take the reaction back

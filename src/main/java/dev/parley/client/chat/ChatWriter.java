@@ -202,7 +202,7 @@ final class ChatWriter {
   }
 
   /**
-   * Sends a reaction, an edit, a delete or a timer.
+   * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
    *
    * @throws Malformed if other clients would ignore it
    */
@@ -215,6 +215,8 @@ final class ChatWriter {
           chat,
           change.targets().stream().distinct().map(id -> deletable(chat, id, attempts)).toList(),
           check);
+    } else if (!change.type().isChange()) {
+      return post(chat, change.toDraft(), 0, false, check);
     }
     Hash id = change.targets().get(0);
     ChatMessage target =

@@ -290,12 +290,11 @@ final class StoreView {
     }
     List<Posted> relevant = new ArrayList<>(text.changes());
     relevant.removeIf(other -> !(other.content() instanceof Content.Delete));
+    MessageView before = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
     relevant.add(change);
-    MessageView view = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
-    return view.state() == MessageView.State.SHOWN
-        && (change.content() instanceof Content.Reaction
-            ? !view.reactions().reactors().isEmpty() || change.content().text().isEmpty()
-            : view.editedAt() != 0);
+    MessageView after = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
+    boolean takesBack = change.content() instanceof Content.Reaction it && it.emoji().isEmpty();
+    return after.state() == MessageView.State.SHOWN && (takesBack || !after.equals(before));
   }
 
   /** The newest message of a chat that people see; null if there is none. */

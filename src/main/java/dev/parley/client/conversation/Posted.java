@@ -6,7 +6,6 @@ import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.util.Comparator;
-import java.util.List;
 
 /**
  * A verified message that a device has, as the rules see it. Times are Unix milliseconds.
@@ -137,12 +136,7 @@ public record Posted(
 
   /** The same change for another attempt of its target. */
   public Posted aimedAt(Hash target) {
-    Content aimed = new Content.Delete(List.of(target));
-    if (content instanceof Content.Reaction reaction) {
-      aimed = new Content.Reaction(target, reaction.emoji());
-    } else if (content instanceof Content.Edit edit) {
-      aimed = new Content.Edit(target, edit.text(), edit.markup());
-    }
+    Content aimed = content.withTarget(target);
     return new Posted(
         id, author, ts, hlc, isText, isEncrypted, aimed, receivedAt, erased, isShared, directive);
   }

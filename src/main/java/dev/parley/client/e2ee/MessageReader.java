@@ -130,7 +130,7 @@ final class MessageReader {
     return isByWriter(message, group)
         || !message.directive().erases().isEmpty()
         || message.type() == KeyRequest.TYPE
-        || read.content() instanceof Content.Reaction
+        || read.content().type().isResponse()
         || read.lacksKey() && mayCount(message, group);
   }
 

@@ -108,15 +108,15 @@ public final class ContentText {
   }
 
   private static String action(Content change, Function<Address, String> name) {
-    if (change instanceof Content.Timer timer) {
-      return ChatTimer.describeChange(timer.duration());
-    } else if (change instanceof Content.Edit) {
-      return "edited a message: " + ContentText.withNames(change, name);
-    } else if (change instanceof Content.Reaction) {
-      return change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
-    }
     int count = change.targets().size();
-    return "deleted " + (count == 1 ? "a message" : count + " messages");
+    return switch (change.type()) {
+      case TIMER -> ChatTimer.describeChange(((Content.Timer) change).duration());
+      case EDIT -> "edited a message: " + withNames(change, name);
+      case REACTION ->
+          change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
+      case DELETE -> "deleted " + (count == 1 ? "a message" : count + " messages");
+      case TEXT, MOVED, UNKNOWN, UNREADABLE -> "sent a message";
+    };
   }
 
   private static String after(Content content, String label) {
