@@ -3,6 +3,10 @@ package dev.parley;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.parley.base.Internal;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -12,8 +16,6 @@ import dev.parley.client.chat.Account;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
@@ -68,8 +70,8 @@ public class JavaExamplesTest {
       """
       import dev.parley.client.*;
       import dev.parley.client.chat.*;
-      import dev.parley.client.e2ee.*;
-      import dev.parley.client.store.*;
+      import dev.parley.client.content.*;
+      import dev.parley.client.store.ChatStorage;
       import dev.parley.neighbours.direct.*;
       import dev.parley.node.*;
       import dev.parley.protocol.*;
@@ -96,7 +98,7 @@ public class JavaExamplesTest {
     protected final URI url = node.url();
     protected final ClientOptions options = ClientOptions.of(url, key);
     protected final ParleyClient client = ParleyClient.create(vertx, options);
-    protected final EncryptedClient encrypted = EncryptedClient.of(client, DeviceStore.inMemory());
+
     protected final JsonObject settings = isolated(new JsonObject());
 
     /** A user who has published a key. */
@@ -112,7 +114,7 @@ public class JavaExamplesTest {
             vertx, ClientOptions.of(url, SigningKey.random()), ChatStorage.inMemory());
 
     protected Given() {
-      friendsClient.encrypted().keys().publish().await();
+      friendsClient.publishKey().await();
       friend = friendsClient.address();
       toFriend = new Recipient.Peer(friend);
     }
@@ -239,6 +241,22 @@ public class JavaExamplesTest {
     }
   }
 
+  /** The guide says itself that direct sessions are internal. */
+  @Test
+  void the_snippets_use_only_the_stable_api() {
+    List<JavaClass> snippets = new ClassFileImporter().importPath(directory).stream().toList();
+    assertThat(snippets).isNotEmpty();
+    assertThat(snippets.stream().flatMap(one -> one.getAccessesFromSelf().stream()))
+        .filteredOn(access -> access.getTargetOwner().getPackageName().startsWith("dev.parley."))
+        .filteredOn(access -> !access.getTargetOwner().getPackageName().endsWith(".direct"))
+        .filteredOn(
+            access ->
+                !StableApi.contains(access.getTargetOwner().reflect())
+                    || access.getTarget().isAnnotatedWith(Internal.class))
+        .extracting(JavaAccess::getDescription)
+        .isEmpty();
+  }
+
   @Test
   void the_bot_that_misses_nothing_answers_once_across_a_restart_of_the_node() throws Exception {
     Snippet snippet =
@@ -249,7 +267,7 @@ public class JavaExamplesTest {
       ChatStorage storage =
           Account.open(bot.home.resolve("bot.json"), "try"::toCharArray).storage();
       ChatClient before = ChatClient.create(bot.vertx, bot.options, storage);
-      before.encrypted().keys().publish().await();
+      before.publishKey().await();
       Promise<ChatEvent> ready = Promise.promise();
       before.events().handler(ready::tryComplete);
       Files.writeString(bot.home.resolve("bot.cursor"), ready.future().await().cursor());

@@ -39,6 +39,7 @@ class LayersTest {
 
   private static final String ROOT = "dev.parley.";
   private static final String BASE = ROOT + "base";
+  private static final String NULLNESS = "org.jspecify.annotations";
   private static final String REPLICATION = "protocol node.bus libp2p node.replication.intake";
 
   /**
@@ -152,6 +153,7 @@ class LayersTest {
     for (String name :
         List.of(
             "client.media",
+            "client.content",
             "client",
             "client.network",
             "client.conversation",
@@ -279,7 +281,7 @@ class LayersTest {
         .and()
         .doNotHaveSimpleName("SipHash")
         .should()
-        .dependOnClassesThat(notIn("java..", "javax.crypto..", BASE))
+        .dependOnClassesThat(notIn("java..", "javax.crypto..", NULLNESS, BASE))
         .check(classes);
   }
 
@@ -291,7 +293,7 @@ class LayersTest {
     noClasses()
         .that(resideInAPackage(inside("protocol")))
         .should()
-        .dependOnClassesThat(notIn("java..", BASE, inside("protocol"), core, cbor))
+        .dependOnClassesThat(notIn("java..", NULLNESS, BASE, inside("protocol"), core, cbor))
         .check(classes);
   }
 

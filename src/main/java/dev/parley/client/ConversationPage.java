@@ -2,6 +2,8 @@ package dev.parley.client;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -10,6 +12,8 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of conversations. Each preview is from a message that its author signed for that chat.
@@ -19,7 +23,8 @@ import java.util.List;
  * @param next the cursor of the next page, null at the end
  */
 @Stable
-public record ConversationPage(List<Conversation> conversations, String next) {
+@NullMarked
+public record ConversationPage(List<Conversation> conversations, @Nullable String next) {
 
   /**
    * A conversation in the inbox.
@@ -37,15 +42,15 @@ public record ConversationPage(List<Conversation> conversations, String next) {
   public record Conversation(
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       String title,
       boolean accepted,
       long lastHlc,
-      Preview last,
+      @Nullable Preview last,
       int unread,
       boolean unreadCapped,
       long readPosition,
-      ReadPosition peerRead) {
+      @Internal @Nullable ReadPosition peerRead) {
 
     /** The recipient for a reply. */
     public Recipient recipient() {

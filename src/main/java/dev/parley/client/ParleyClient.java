@@ -4,7 +4,9 @@ import dev.parley.base.Chunks;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.client.Draft.Conditions;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Draft.Conditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -34,6 +36,8 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client for the HTTP API of one or more nodes, for one user. Thread-safe.
@@ -44,36 +48,37 @@ import java.util.function.LongSupplier;
  * was lost fails with {@link UnconfirmedException}.
  */
 @Stable
+@NullMarked
 public final class ParleyClient {
 
   /** The most identities that a node returns for one request. */
   public static final int IDENTITIES_PER_REQUEST = 256;
 
   /** Null for a blocking client. */
-  private final Vertx vertx;
+  private final @Nullable Vertx vertx;
 
   private final SignedRequests requests;
   private final GroupClient groups;
 
   /** Null if the device keeps no ops. */
-  private final GroupClient.OpStore ops;
+  private final GroupClient.@Nullable OpStore ops;
 
   /** Null if the user has agreed to any number of joins. */
-  private final JoinBudget joins;
+  private final @Nullable JoinBudget joins;
 
   private final Procedures procedures;
   private final Consumer<Message> onStored;
 
-  private ParleyClient(Vertx vertx, SignedRequests requests) {
+  private ParleyClient(@Nullable Vertx vertx, SignedRequests requests) {
     this(vertx, new Procedures(vertx), requests, null, new JoinBudget(), stored -> {});
   }
 
   private ParleyClient(
-      Vertx vertx,
+      @Nullable Vertx vertx,
       Procedures procedures,
       SignedRequests requests,
-      GroupClient.OpStore ops,
-      JoinBudget joins,
+      GroupClient.@Nullable OpStore ops,
+      @Nullable JoinBudget joins,
       Consumer<Message> onStored) {
     this.vertx = vertx;
     this.procedures = procedures;
@@ -111,6 +116,7 @@ public final class ParleyClient {
   }
 
   /** The node's description, cached after the first call. */
+  @Internal
   public Future<NodeInfo> node() {
     return requests.node();
   }
@@ -199,7 +205,7 @@ public final class ParleyClient {
       body.put("control", RecordJson.base64(draft.control()));
     }
     RecordJson.put(body, draft.directive());
-    conditions.addTo(body);
+    RecordJson.put(body, conditions);
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     return kindOf(to)
         .compose(
@@ -279,12 +285,14 @@ public final class ParleyClient {
    *
    * @param after the {@code next} of the previous page, null for the first
    */
-  public Future<ConversationPage> conversations(int limit, String after) {
+  public Future<ConversationPage> conversations(int limit, @Nullable String after) {
     return conversations(InboxFilter.ALL, limit, after);
   }
 
   /** Lists only accepted conversations, or only requests. */
-  public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
+  @Internal
+  public Future<ConversationPage> conversations(
+      InboxFilter only, int limit, @Nullable String after) {
     String query =
         SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
     return requests
@@ -373,6 +381,7 @@ public final class ParleyClient {
   }
 
   /** Publishes the user's identity, at most 8 KiB. */
+  @Internal
   public Future<Receipt> putIdentity(Bytes blob) {
     return putIdentity(blob, 0);
   }
@@ -383,6 +392,7 @@ public final class ParleyClient {
    *
    * @param replacedTs the signed time of the known identity
    */
+  @Internal
   public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
     JsonObject body = new JsonObject().put("blob", RecordJson.base64(blob));
     return requests.write(
@@ -395,6 +405,7 @@ public final class ParleyClient {
   }
 
   /** Gets and verifies a user's identity; empty if there is none. */
+  @Internal
   public Future<Optional<Identity>> identity(Address user) {
     return requests
         .get("/identity/" + user, json -> Optional.of(AnswerReader.identity(json, user)))
@@ -406,6 +417,7 @@ public final class ParleyClient {
   }
 
   /** Gets and verifies the identities of the users who have one, with a request for each 256. */
+  @Internal
   public Future<Map<Address, Identity>> identities(Collection<Address> users) {
     return identities(users, Map.of());
   }
@@ -415,6 +427,7 @@ public final class ParleyClient {
    *
    * @param versions the versions of those identities
    */
+  @Internal
   public Future<Map<Address, Identity>> identities(
       Collection<Address> users, Map<Address, Identity.Version> versions) {
     List<Address> all = List.copyOf(new TreeSet<>(users));
@@ -468,13 +481,13 @@ public final class ParleyClient {
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now
    */
-  public ReadStream<LiveEvent> events(String after) {
+  public ReadStream<LiveEvent> events(@Nullable String after) {
     return events(after, event -> Future.succeededFuture(List.of(event)));
   }
 
   /** The same, with each event replaced by what {@code mapper} makes of it. */
   @Internal
-  public <T> ReadStream<T> events(String after, EventMapper<T> mapper) {
+  public <T> ReadStream<T> events(@Nullable String after, EventMapper<T> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
     }

@@ -8,9 +8,12 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
 
 /** The recipient of a message: a user, or a group or channel. */
 @Stable
+@NullMarked
 public sealed interface Recipient {
 
   /** One other user. */
@@ -61,7 +64,8 @@ public sealed interface Recipient {
     if (message.kind() != ChatKind.DM) {
       return new Group(message.chat());
     }
-    return new Peer(message.author().equals(self) ? message.peer() : message.author());
+    return new Peer(
+        message.author().equals(self) ? Objects.requireNonNull(message.peer()) : message.author());
   }
 
   /** Parses a user's address or the chat id of a group or channel. */

@@ -3,6 +3,7 @@ package dev.parley.client;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -274,5 +275,25 @@ public final class RecordJson {
 
   public static String base64(Bytes bytes) {
     return Base64.getEncoder().encodeToString(bytes.view());
+  }
+
+  /** Adds the conditions of a message to the body of its request. */
+  static void put(JsonObject body, Draft.Conditions conditions) {
+    JsonObject json = new JsonObject();
+    if (conditions.opsCursor() != null) {
+      json.put("ops", conditions.opsCursor());
+    }
+    if (conditions.rosterCursor() != null) {
+      json.put("roster", conditions.rosterCursor());
+    }
+    if (conditions.identities() != null) {
+      json.put("identities", versions(conditions.identities()));
+    }
+    if (conditions.record() != null) {
+      json.put("record", conditions.record().toHex());
+    }
+    if (!json.isEmpty()) {
+      body.put("if", json);
+    }
   }
 }

@@ -19,9 +19,12 @@ import io.vertx.ext.web.Router;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
 @Stable
+@NullMarked
 public final class Parley {
 
   private static final String VERSION = Resources.text("/version.txt").strip();
@@ -62,7 +65,7 @@ public final class Parley {
   /** An application cannot catch the store's own exception, which is internal. */
   private static Throwable stable(Throwable failure) {
     return failure instanceof StoreException
-        ? new CannotStart(failure.getMessage(), failure)
+        ? new CannotStart(Objects.requireNonNull(failure.getMessage()), failure)
         : failure;
   }
 
@@ -72,6 +75,7 @@ public final class Parley {
   }
 
   /** The id of this node, which clients sign for. */
+  @Internal
   public NodeId peerId() {
     return parts.key().node().id();
   }
@@ -121,7 +125,7 @@ public final class Parley {
   }
 
   /** The id of the node's private network; null unless the node is private. */
-  public Hash networkId() {
+  public @Nullable Hash networkId() {
     return parts.store().membership().network();
   }
 
@@ -130,7 +134,7 @@ public final class Parley {
    * joins by it also becomes the operator. Each start makes a new one and revokes the last. Null
    * once one has been used, and at every other node.
    */
-  public JoinLink firstLink() {
+  public @Nullable JoinLink firstLink() {
     return parts.store().firstLink();
   }
 
@@ -156,7 +160,7 @@ public final class Parley {
    * The one-time code: the first user who enters it on the operator's page becomes the operator.
    * Null if there already is an operator, at a private node, and in a process without the store.
    */
-  public String operatorCode() {
+  public @Nullable String operatorCode() {
     return parts.http().operatorCode();
   }
 

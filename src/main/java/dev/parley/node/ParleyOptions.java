@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of a node. Immutable; start from {@link #at} or {@link #fromJson}.
@@ -37,6 +39,7 @@ import java.util.Set;
  * @param clock the source of time
  */
 @Stable
+@NullMarked
 public record ParleyOptions(
     Path data,
     Path keyFile,
@@ -48,7 +51,7 @@ public record ParleyOptions(
     @Internal MembershipOptions membership,
     @Internal List<Extension> extensions,
     List<Address> operators,
-    @Internal LogControl log,
+    @Internal @Nullable LogControl log,
     InstantSource clock) {
 
   @Internal
@@ -250,7 +253,7 @@ public record ParleyOptions(
   }
 
   @Internal
-  public ParleyOptions withLog(LogControl log) {
+  public ParleyOptions withLog(@Nullable LogControl log) {
     return new ParleyOptions(
         data,
         keyFile,

@@ -10,8 +10,7 @@ import dev.parley.node.bus.Committed;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.NodeId;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
@@ -20,9 +19,12 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.rxjava3.core.Vertx;
 import io.vertx.rxjava3.ext.web.Router;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** {@link dev.parley.node.Parley} for RxJava 3: a running node. */
 @Stable
+@NullMarked
 public final class Parley {
 
   /** How many commits wait for a subscriber that is slow. */
@@ -64,20 +66,16 @@ public final class Parley {
   }
 
   /**
-   * The records of all users that the node stores, from the subscription until its disposal. The
+   * The messages of all users that the node stores, from the subscription until its disposal. The
    * node does not wait for a subscriber: one that is too slow gets a {@code
    * MissingBackpressureException}.
    */
-  public Flowable<SignedRecord> committed() {
+  public Flowable<Message> committed() {
     EventBus bus = vertx.getDelegate().eventBus();
     return flowable(() -> bus.<Committed>consumer(delegate.addresses().committed()))
         .onBackpressureBuffer(WAITING_COMMITS)
-        .concatMapIterable(message -> message.body().records());
-  }
-
-  /** The id of this node, which clients sign for. */
-  public NodeId peerId() {
-    return delegate.peerId();
+        .concatMapIterable(message -> message.body().records())
+        .ofType(Message.class);
   }
 
   /** A new router with the node's API and pages, to mount on the application's own server. */
@@ -106,12 +104,12 @@ public final class Parley {
   }
 
   /** The id of the node's private network; null unless the node is private. */
-  public Hash networkId() {
+  public @Nullable Hash networkId() {
     return delegate.networkId();
   }
 
   /** The link that makes the first admin of a new private network; null once one has been used. */
-  public JoinLink firstLink() {
+  public @Nullable JoinLink firstLink() {
     return delegate.firstLink();
   }
 
@@ -121,7 +119,7 @@ public final class Parley {
   }
 
   /** The one-time code that makes a user the operator; null if there is an operator. */
-  public String operatorCode() {
+  public @Nullable String operatorCode() {
     return delegate.operatorCode();
   }
 

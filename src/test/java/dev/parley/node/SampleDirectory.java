@@ -3,11 +3,11 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 
 import dev.parley.client.Author;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;

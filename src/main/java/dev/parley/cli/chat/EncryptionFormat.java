@@ -2,7 +2,7 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.Failure;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;

@@ -4,7 +4,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.Sent;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.protocol.Hash;

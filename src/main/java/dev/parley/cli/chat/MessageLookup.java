@@ -2,11 +2,11 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Failure;
-import dev.parley.client.Attachment;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileException;
 import dev.parley.protocol.Hash;

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.shell.Progress;
-import dev.parley.client.Attachment;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileProgress;
 import java.io.PrintWriter;
 import java.util.Locale;

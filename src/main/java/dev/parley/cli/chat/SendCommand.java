@@ -4,11 +4,11 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
-import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
@@ -76,7 +76,7 @@ final class SendCommand extends Command implements Callable<Void> {
       Outgoing message =
           new Outgoing(words, replyTo, uploads, concern())
               .withMarkup(markup.of(link, to.get(), words));
-      EncryptedClient.Sent sent =
+      Sent sent =
           link.await(link.chat().send(to.get(), plain.get() ? message.unencrypted() : message));
       chat.print(sent);
       new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);

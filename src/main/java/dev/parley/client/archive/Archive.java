@@ -2,7 +2,6 @@ package dev.parley.client.archive;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.base.Stable;
 import dev.parley.client.e2ee.ArchiveKey;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
@@ -20,7 +19,6 @@ import java.util.function.DoubleConsumer;
  * client calls it a backup file. The methods need no node. They block, so do not call them on an
  * event loop. Each reports its progress as a share from 0 to 1.
  */
-@Stable
 public final class Archive {
 
   /**

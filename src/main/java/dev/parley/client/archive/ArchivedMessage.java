@@ -1,9 +1,9 @@
 package dev.parley.client.archive;
 
 import dev.parley.base.Utf8;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;

@@ -4,6 +4,7 @@ import dev.parley.base.Internal;
 import dev.parley.base.SecretFile;
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.InvalidKey;
@@ -17,9 +18,12 @@ import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -32,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * changes, so a crash leaves the old file or the new one.
  */
 @Stable
+@NullMarked
 public final class Account {
 
   /** The environment variable with the passphrase. */
@@ -47,16 +52,30 @@ public final class Account {
   /** The content when the file was opened. */
   private final JsonObject opened;
 
-  private volatile Object node;
+  private volatile @Nullable Object node;
 
   /** Null until it is needed. */
-  private ChatStorage storage;
+  private @Nullable ChatStorage storage;
 
   private Account(Path file, byte[] content, SigningKey key) {
     this.file = file;
     this.key = key;
     this.opened = parse(content);
     this.node = opened.getValue(NODE);
+  }
+
+  /**
+   * Creates the key file of a new user. The user has no recovery words, so keep a copy of the file.
+   *
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
+   */
+  public static Account create(Path keyFile, char[] passphrase) throws IOException {
+    SecureRandom random = new SecureRandom();
+    SigningKey key = SigningKey.random(random);
+    Wallet.create(keyFile, key, passphrase, Wallet.Cost.STANDARD, random);
+    Account account = unlock(keyFile, wallet -> key);
+    OwnKeys.create(account.storage().keys(), random);
+    return account;
   }
 
   /**

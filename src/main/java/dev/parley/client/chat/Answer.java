@@ -1,6 +1,8 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page from the device's store, after an attempt to bring that up to date.
@@ -9,7 +11,8 @@ import dev.parley.base.Stable;
  *     went well
  */
 @Stable
-public record Answer<T>(T page, Throwable failure) {
+@NullMarked
+public record Answer<T>(T page, @Nullable Throwable failure) {
 
   /** Whether the page has only what this device had before. */
   public boolean isLocal() {

@@ -1,8 +1,8 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.ChatView;
 import dev.parley.client.conversation.Posted;

@@ -6,30 +6,38 @@ import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.GroupClient;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.Markup;
+import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileException;
+import dev.parley.client.files.FileUpload;
+import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.FetchProgress;
+import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -38,7 +46,9 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,6 +66,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -68,6 +80,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 @Stable
+@NullMarked
 public final class ChatClient {
 
   /** How long {@link #close} waits for the exchange of keys. */
@@ -135,11 +148,13 @@ public final class ChatClient {
   }
 
   /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
+  @Internal
   public EncryptedClient encrypted() {
     return client;
   }
 
   /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
+  @Internal
   public FileClient files() {
     return files;
   }
@@ -150,6 +165,7 @@ public final class ChatClient {
   }
 
   /** Joins by links, and makes and revokes them. */
+  @Internal
   public LinkClient links() {
     return LinkClient.of(client.plain())
         .reportingJoins(
@@ -157,18 +173,45 @@ public final class ChatClient {
   }
 
   /** The private network that the node is in, with its people. */
+  @Internal
   public NetworkClient network() {
     return NetworkClient.of(client.plain());
   }
 
   /** What the user's devices agree on: nicknames, mutes, pins and more. */
+  @Internal
   public DevicesClient devices() {
     return devices;
   }
 
   /** Locks out a stolen key, and tells who has a new one. */
+  @Internal
   public KeyChangeClient keyChanges() {
     return new KeyChangeClient(this);
+  }
+
+  /**
+   * Publishes the user's public key, so that others can send encrypted messages. A user who has no
+   * keys gets new ones. It does nothing if the node has the key, so a program can call it at each
+   * start.
+   *
+   * @return fails with {@link MissingKeysException} if another device has the keys and this one has
+   *     not, and with {@link IllegalStateException} while the node cannot tell
+   */
+  public Future<Void> publishKey() {
+    return procedures.run(
+        () -> {
+          KeyStatus status = await(client.keys().restore());
+          if (status instanceof KeyStatus.Unpublished it && !it.seenBefore()) {
+            status = await(client.keys().publish());
+          }
+          if (status instanceof KeyStatus.Unknown) {
+            throw new IllegalStateException(
+                "the node is still fetching records, and your key may be among them; try again later");
+          } else if (!(status instanceof KeyStatus.Ready)) {
+            throw new MissingKeysException(status);
+          }
+        });
   }
 
   /** Sends a text; see {@link #send(Recipient, Outgoing)}. */
@@ -259,6 +302,34 @@ public final class ChatClient {
   }
 
   /**
+   * Saves one of the {@link ChatMessage#downloads} in a directory, under its name. If another file
+   * has that name, a number is added. Saving it again resumes, or finds the copy that is there.
+   *
+   * @return fails with {@link FileException} if the file is gone, incomplete or damaged
+   */
+  public Future<Path> save(FileDownload file, Path directory) {
+    return files.save(file, directory);
+  }
+
+  /** Fetches a file of at most 32 MiB into memory. */
+  public Future<byte[]> read(FileDownload file) {
+    return files.read(file);
+  }
+
+  /**
+   * The bytes of a file from one position to before another. The stream begins when it gets a
+   * handler, and stops when the handler is set to null.
+   */
+  public ReadStream<Buffer> stream(FileDownload file, long from, long to) {
+    return files.stream(file, from, to);
+  }
+
+  /** Ends an upload, so that its message fails. It has no effect once the message is on its way. */
+  public Future<Void> cancel(FileUpload file) {
+    return files.cancel(file);
+  }
+
+  /**
    * Makes the new messages of everybody in a chat disappear after a time. In a group only admins
    * can set it.
    *
@@ -286,11 +357,11 @@ public final class ChatClient {
    * message comes when its key does. One that cannot be processed is left out. The log warns of
    * that, and of each outage. Use {@link #events} to see these too, or to resume after a restart.
    *
-   * <p>The stream fails with a {@link MissingKeysException} if the user's keys are {@link
-   * KeyStatus.Elsewhere}, since it could decrypt nothing.
+   * <p>The stream fails with a {@link MissingKeysException} if the user's keys were made or
+   * replaced on another device, since it could decrypt nothing.
    */
   public ReadStream<ChatMessage> incoming() {
-    return stream(
+    return chatStream(
         null,
         (event, events) -> {
           requireKeys(event);
@@ -298,8 +369,8 @@ public final class ChatClient {
         });
   }
 
-  private <T> ReadStream<T> stream(
-      String after, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
+  private <T> ReadStream<T> chatStream(
+      @Nullable String after, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
     ChatStream<T> stream = new ChatStream<>(this, after != null, select);
     streams.add(stream);
     return client.plain().events(after, stream);
@@ -371,8 +442,8 @@ public final class ChatClient {
    *
    * @param after the {@link ChatEvent#cursor} of the last event that was handled; null to begin now
    */
-  public ReadStream<ChatEvent> events(String after) {
-    return stream(after, (event, events) -> events);
+  public ReadStream<ChatEvent> events(@Nullable String after) {
+    return chatStream(after, (event, events) -> events);
   }
 
   /**
@@ -406,7 +477,14 @@ public final class ChatClient {
    *
    * @param after the {@code next} of the previous page, null for the first
    */
-  public Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
+  public Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
+    return conversations(InboxFilter.ALL, limit, after);
+  }
+
+  /** Lists only accepted conversations, or only requests. */
+  @Internal
+  public Future<Answer<ConversationPage>> conversations(
+      InboxFilter only, int limit, @Nullable String after) {
     return procedures.call(
         () -> {
           ChatReader.requireLimit(limit);
@@ -420,6 +498,7 @@ public final class ChatClient {
    * groups, but not channels, that the user has accepted, and the people of the user's private
    * network. Show these chats with the accepted ones.
    */
+  @Internal
   public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
     return procedures.call(() -> new FellowChats(client).among(requests));
   }
@@ -427,9 +506,17 @@ public final class ChatClient {
   /**
    * Fetches all messages of the accepted chats into the storage, the newest first, and hands back
    * what the node has lost. The next call skips what the device has.
+   */
+  public Future<Void> fetchAll() {
+    return fetchAll(progress -> {}).mapEmpty();
+  }
+
+  /**
+   * The same with its progress.
    *
    * @param progress is called after each page, and must not block
    */
+  @Internal
   public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
     return fetch(chat -> true, progress);
   }
@@ -455,6 +542,7 @@ public final class ChatClient {
   }
 
   /** How far {@link #fetchAll} has come: what a search has not seen yet. It asks no node. */
+  @Internal
   public Future<FetchProgress> fetched() {
     return procedures.call(() -> storage.coverage().progress());
   }
@@ -474,7 +562,7 @@ public final class ChatClient {
    * empty.
    */
   public Future<ChatPage> search(
-      String words, Recipient chat, Address author, MessageFilter filter) {
+      String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
     return procedures.call(() -> reader.view().search(words, chat, author, filter));
   }
 
@@ -512,6 +600,15 @@ public final class ChatClient {
   }
 
   /**
+   * Sets the user's public name, of at most 64 bytes; an empty name removes it.
+   *
+   * @return fails with {@link Malformed} if it has control or invisible characters
+   */
+  public Future<Void> setName(String name) {
+    return client.setName(name);
+  }
+
+  /**
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
    *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
@@ -546,8 +643,58 @@ public final class ChatClient {
   }
 
   /**
+   * Makes a link into a group or channel of which the user is an admin. If the user is an admin of
+   * the private network, it leads into that too.
+   *
+   * @param uses how many may join by it
+   * @param lifetime at most ten years
+   */
+  public Future<JoinLink> invite(Hash group, int uses, Duration lifetime) {
+    return procedures.call(
+        () -> await(links().forGroup(group, new LinkOptions(uses, lifetime))).link());
+  }
+
+  /**
+   * Joins the network and the group that a link leads to.
+   *
+   * @return the group, or the dialog with the link's maker; empty if it leads to the network alone.
+   *     It fails with {@link LinkRefusedException} if the link does not let the user in.
+   */
+  public Future<Optional<Recipient>> join(JoinLink link) {
+    return links().join(link).map(joined -> chatOf(link, joined));
+  }
+
+  private static Optional<Recipient> chatOf(JoinLink link, LinkPreview joined) {
+    if (link.form() == JoinLink.Form.PERSON) {
+      return Optional.of(new Recipient.Peer(Address.of(link.lead().toArray())));
+    }
+    return Optional.ofNullable(joined.group()).map(group -> new Recipient.Group(group.chat()));
+  }
+
+  /**
+   * Turns a link into a group off. Those who came by it stay.
+   *
+   * @return fails with {@link Malformed} if the group has no such link that the user may revoke,
+   *     and may fail with {@link ManyJoinsException}
+   */
+  public Future<Void> revoke(Hash group, JoinLink link) {
+    return procedures.run(
+        () -> {
+          Address key = link.key().address();
+          Link listed =
+              await(links().list(group)).stream()
+                  .filter(one -> one.address().equals(key))
+                  .findFirst()
+                  .orElseThrow(
+                      () -> new Malformed("link", "is not among those that you can revoke"));
+          await(links().revoke(listed));
+        });
+  }
+
+  /**
    * What a change has done to its group; empty if it has no effect, or if the user is not a member.
    */
+  @Internal
   public Future<Optional<GroupUpdate>> update(LiveEvent.GroupChange change) {
     MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()
@@ -559,8 +706,8 @@ public final class ChatClient {
   }
 
   /**
-   * Hides a user on all of this user's {@link #devices}: the dialog, the name, what the user writes
-   * in groups, and new groups to which the user adds this one. Nobody learns of it.
+   * Hides a user on all of this user's devices: the dialog, the name, what the user writes in
+   * groups, and new groups to which the user adds this one. Nobody learns of it.
    */
   public Future<Void> block(Address user) {
     return devices().setBlocked(List.of(user), true);
@@ -583,9 +730,8 @@ public final class ChatClient {
   }
 
   /**
-   * Answers the key requests that the client has seen and asks for the keys that it has missed; see
-   * {@link EncryptedClient#settleKeys}. Then it closes the client's connections, and ends its
-   * streams.
+   * Answers the key requests that the client has seen and asks for the keys that it has missed.
+   * Then it closes the client's connections, and ends its streams.
    */
   public Future<Void> close() {
     Future<?> settled = client.settleKeys();

@@ -1,9 +1,8 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.e2ee.StoredKeys;
 import dev.parley.client.store.ChatStorage;
@@ -23,7 +22,6 @@ import java.util.function.Function;
  * It leaves out disappearing messages and the content of files. It needs no node. The methods
  * block, so do not call them on an event loop.
  */
-@Stable
 public final class ChatExport {
 
   private final Recipient chat;

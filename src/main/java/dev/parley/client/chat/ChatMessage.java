@@ -2,10 +2,10 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Mention;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
@@ -20,13 +20,17 @@ import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A verified and decrypted message, after its edits, reactions and deletes. Its texts are not
  * escaped. Immutable.
  */
 @Stable
+@NullMarked
 public final class ChatMessage implements Comparable<ChatMessage> {
 
   /** The end of the year 9999. */
@@ -41,7 +45,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
    * @param missing the id of the text that is missing before it, or null
    * @param remark see {@link ChatMessage#remark}; null for the usual one
    */
-  record Notes(Quote quote, Hash missing, boolean isLate, boolean isUndelivered, String remark) {
+  record Notes(
+      @Nullable Quote quote,
+      @Nullable Hash missing,
+      boolean isLate,
+      boolean isUndelivered,
+      @Nullable String remark) {
 
     static final Notes NONE = new Notes(null, null, false, false, null);
   }
@@ -54,11 +63,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   private final Notes notes;
 
   /** Null while it waits to be sent. */
-  private final ReadMessage read;
+  private final @Nullable ReadMessage read;
 
   ChatMessage(
       Recipient chat,
-      ReadMessage read,
+      @Nullable ReadMessage read,
       Posted posted,
       List<Posted> changes,
       ChatFacts facts,
@@ -92,11 +101,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
         chat, read, posted, all, facts, MessageView.of(posted, all, facts, nowMs), notes);
   }
 
-  ChatMessage withQuote(Quote quote) {
+  ChatMessage withQuote(@Nullable Quote quote) {
     return with(new Notes(quote, notes.missing, notes.isLate, notes.isUndelivered, notes.remark));
   }
 
-  ChatMessage withRemark(String remark) {
+  ChatMessage withRemark(@Nullable String remark) {
     return with(new Notes(notes.quote, notes.missing, notes.isLate, notes.isUndelivered, remark));
   }
 
@@ -135,7 +144,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   }
 
   /** The message that it answers; null if it is not a reply. */
-  public Quote quote() {
+  public @Nullable Quote quote() {
     return content().refersTo() == null ? null : notes.quote;
   }
 
@@ -174,7 +183,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return Instant.ofEpochMilli(Math.max(0, Math.min(unixMs, LAST_MS)));
   }
 
-  static Instant timeOrNull(long unixMs) {
+  static @Nullable Instant timeOrNull(long unixMs) {
     return unixMs == 0 ? null : time(unixMs);
   }
 
@@ -188,13 +197,13 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return content() instanceof Content.Text text ? text.files() : List.of();
   }
 
-  /** A new download for each of its files, which {@link ChatClient#files} can fetch. */
+  /** A new download for each of its files, which {@link ChatClient#save} can fetch. */
   public List<FileDownload> downloads() {
     return files().stream().map(file -> FileDownload.of(chat, author(), file)).toList();
   }
 
   /** When its author last edited it; null for never. */
-  public Instant editedAt() {
+  public @Nullable Instant editedAt() {
     return timeOrNull(view.editedAt());
   }
 
@@ -203,7 +212,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   }
 
   /** Its author or an admin, if one has deleted it; its text is empty then. Otherwise null. */
-  public Address deletedBy() {
+  public @Nullable Address deletedBy() {
     return switch (view.state()) {
       case HIDDEN, DELETED -> view.admin() == null ? author() : view.admin();
       case SHOWN, DISAPPEARED -> null;
@@ -211,7 +220,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   }
 
   /** When its timer runs out; null if it has none. */
-  public Instant disappearsAt() {
+  public @Nullable Instant disappearsAt() {
     return timeOrNull(view.disappearsAt());
   }
 
@@ -220,7 +229,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return missing() != null;
   }
 
-  Hash missing() {
+  @Nullable Hash missing() {
     return view.state() == MessageView.State.SHOWN ? notes.missing : null;
   }
 
@@ -242,6 +251,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return view.mentionsUser();
   }
 
+  /** Whether it was sent encrypted. Otherwise every node could read it. */
+  public boolean isEncrypted() {
+    return !(protection() instanceof Protection.None);
+  }
+
+  @Internal
   public Protection protection() {
     if (read != null) {
       return read.protection();
@@ -294,7 +309,8 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   /** The message as it was written, without its edits. It has no content if it is deleted. */
   @Internal
   public ReadMessage read() {
-    return view.state() == MessageView.State.SHOWN ? read : read.withoutContent();
+    ReadMessage sent = Objects.requireNonNull(read, "the message waits to be sent");
+    return view.state() == MessageView.State.SHOWN ? sent : sent.withoutContent();
   }
 
   @Internal
@@ -331,7 +347,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof ChatMessage that
         && compareTo(that) == 0
         && view.equals(that.view)

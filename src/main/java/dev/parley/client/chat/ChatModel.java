@@ -1,10 +1,10 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.files.FileDownload;
 import dev.parley.protocol.Address;

@@ -1,9 +1,12 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of messages, after their edits, reactions and deletes. It lacks those that blocking hides,
@@ -19,11 +22,12 @@ import java.util.List;
  *     all later messages were read: then it may show what was edited or deleted since
  */
 @Stable
+@NullMarked
 public record ChatPage(
     List<ChatMessage> all,
     List<Rejected> rejected,
-    String next,
-    ReadPosition peerRead,
+    @Nullable String next,
+    @Internal @Nullable ReadPosition peerRead,
     long readPosition,
     boolean hasAllChanges) {
 

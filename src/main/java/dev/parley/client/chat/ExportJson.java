@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;

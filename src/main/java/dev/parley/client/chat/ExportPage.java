@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Reactions;

@@ -2,9 +2,7 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ConversationPage.Conversation;
@@ -36,7 +34,6 @@ import java.util.stream.Stream;
  * Locks a lost or stolen key out of a private network, and tells who else has a new key. All of it
  * follows from signed ops, and not from a node's word. Thread-safe.
  */
-@Stable
 public final class KeyChangeClient {
   private final ChatClient chat;
   private final ParleyClient client;
@@ -145,7 +142,6 @@ public final class KeyChangeClient {
   }
 
   /** The new keys that the user can {@link #putInPlace} in a group. */
-  @Internal
   public Future<List<NewKey>> offeredIn(Hash group) {
     return procedures.call(
         () ->

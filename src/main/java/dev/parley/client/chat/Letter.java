@@ -1,8 +1,8 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;

@@ -1,7 +1,6 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ApiException;
-import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.Interrupted;
@@ -10,6 +9,7 @@ import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Hlc;

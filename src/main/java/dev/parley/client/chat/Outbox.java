@@ -4,13 +4,13 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
-import dev.parley.client.Content;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
+import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileProgress;

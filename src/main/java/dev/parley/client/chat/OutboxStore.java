@@ -1,11 +1,11 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.files.FileException;

@@ -1,8 +1,8 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
-import dev.parley.client.Content;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
@@ -10,6 +10,8 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message that a reply answers. A reply carries only its id: the author and the text are from
@@ -23,8 +25,13 @@ import java.util.List;
  * @param disappearsAt when the message disappears, and its quote with it; null for never
  */
 @Stable
+@NullMarked
 public record Quote(
-    Hash id, Address author, String text, List<Mention> mentions, Instant disappearsAt) {
+    Hash id,
+    @Nullable Address author,
+    String text,
+    List<Mention> mentions,
+    @Nullable Instant disappearsAt) {
 
   private static final int CHARACTERS = 140;
 
@@ -33,11 +40,11 @@ public record Quote(
     mentions = within(text, mentions);
   }
 
-  public Quote(Hash id, Address author, String text, Instant disappearsAt) {
+  public Quote(Hash id, @Nullable Address author, String text, @Nullable Instant disappearsAt) {
     this(id, author, text, List.of(), disappearsAt);
   }
 
-  public Quote(Hash id, Address author, String text) {
+  public Quote(Hash id, @Nullable Address author, String text) {
     this(id, author, text, null);
   }
 

@@ -1,12 +1,12 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Gaps;
 import dev.parley.client.conversation.Markdown;

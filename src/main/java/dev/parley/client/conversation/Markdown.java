@@ -1,8 +1,8 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

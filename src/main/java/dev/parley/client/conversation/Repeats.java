@@ -1,8 +1,8 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.IdentityBlob.Item;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

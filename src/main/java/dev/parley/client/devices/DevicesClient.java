@@ -2,9 +2,7 @@ package dev.parley.client.devices;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClient;
@@ -31,7 +29,6 @@ import java.util.function.Supplier;
  * fails only if it could not be stored. What is {@link SharedSettings#hasUnsent unsent} goes with
  * the next {@link #sync}. A chat client that listens to events syncs by itself.
  */
-@Stable
 public final class DevicesClient {
 
   /** The shortest time between two runs in the background. */
@@ -48,7 +45,6 @@ public final class DevicesClient {
   /**
    * @param apply is called whenever the map may have changed. A procedure waits for it.
    */
-  @Internal
   public DevicesClient(EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply) {
     this.client = client.plain();
     this.procedures = this.client.procedures();
@@ -85,7 +81,6 @@ public final class DevicesClient {
   }
 
   /** Syncs if something is unsent, or the last check was hours ago. It never fails. */
-  @Internal
   public Future<Void> syncIfDue() {
     return procedures.run(this::readAndSendIfDue).otherwiseEmpty();
   }
@@ -97,7 +92,6 @@ public final class DevicesClient {
   }
 
   /** The same in the background. A running client may call it as often as it likes. */
-  @Internal
   public void tick() {
     if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= PAUSE_MS) {
       lastRunMs = nowMs();
@@ -106,7 +100,6 @@ public final class DevicesClient {
   }
 
   /** Takes what an event says about the map. Wait for it, so that a block hides the next event. */
-  @Internal
   public Future<Void> note(LiveEvent event) {
     if (event instanceof LiveEvent.NewMessage arrived) {
       return procedures.run(() -> exchange.take(List.of(arrived.message())));
@@ -118,7 +111,6 @@ public final class DevicesClient {
   }
 
   /** See {@code ChatClient.block}. */
-  @Internal
   public Future<Void> setBlocked(Collection<Address> users, boolean isBlocked) {
     return change(
         state ->
@@ -210,7 +202,6 @@ public final class DevicesClient {
   }
 
   /** Enters this device in the list unless it has a name already. The next sync sends that. */
-  @Internal
   public Future<Void> listThisDevice(String name) {
     return store(
         state -> {
@@ -240,7 +231,6 @@ public final class DevicesClient {
   }
 
   /** Notes that the user has seen this list, so that none of its devices is new any more. */
-  @Internal
   public Future<Void> markNoticed(List<OwnDevice> all) {
     ByteBuffer ids = ByteBuffer.allocate(all.size() * OwnDevice.ID_BYTES);
     all.forEach(device -> ids.put(device.id().view()));

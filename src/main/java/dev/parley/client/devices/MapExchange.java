@@ -2,13 +2,13 @@ package dev.parley.client.devices;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.client.e2ee.KeyStatus;

@@ -4,10 +4,10 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

@@ -2,12 +2,8 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
@@ -16,8 +12,11 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -49,7 +48,6 @@ import java.util.function.Predicate;
  * for missing keys and answers the key requests of others. Call {@link #settleKeys} before a
  * program ends.
  */
-@Stable
 public final class EncryptedClient {
 
   /**
@@ -108,7 +106,6 @@ public final class EncryptedClient {
    * @param isAccepted whether a chat is no message request, so that keys are asked for and given
    *     there. A procedure waits for its answer.
    */
-  @Internal
   public static EncryptedClient of(
       ParleyClient client,
       DeviceStore store,
@@ -116,15 +113,6 @@ public final class EncryptedClient {
       BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
     return new EncryptedClient(client, store, groups, isAccepted);
   }
-
-  /**
-   * A message that was sent.
-   *
-   * @param isShared whether later members of the group may get its key
-   * @param excluded members who cannot read it yet, because they have no key
-   */
-  public record Sent(
-      Receipt receipt, boolean isEncrypted, boolean isShared, List<Address> excluded) {}
 
   /**
    * How a message is sent.
@@ -136,7 +124,6 @@ public final class EncryptedClient {
    * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
    *     sent.
    */
-  @Internal
   public record Delivery(
       WriteConcern concern, long replacedTs, boolean isTargetShared, Consumer<Message> onSigned) {
 
@@ -201,7 +188,6 @@ public final class EncryptedClient {
    * @param compose gets that timer, or zero in a dialog. It is called for each attempt, and may
    *     block.
    */
-  @Internal
   public Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
     return procedures.call(() -> sender.send(to, compose, delivery));
   }
@@ -212,7 +198,6 @@ public final class EncryptedClient {
   }
 
   /** The same with a {@link Delivery#onSigned}. */
-  @Internal
   public Future<Sent> sendUnencrypted(
       Recipient to, Draft draft, WriteConcern concern, Consumer<Message> onSigned) {
     return procedures.call(
@@ -229,7 +214,6 @@ public final class EncryptedClient {
   }
 
   /** Fails if a message is too long to be encrypted, or as {@link #send} would for lack of keys. */
-  @Internal
   public Future<Void> check(Recipient to, Draft draft) {
     int excess = PaddedContent.excess(draft);
     return excess > 0
@@ -282,7 +266,6 @@ public final class EncryptedClient {
   }
 
   /** Whether the user has written in a chat, or the node lists it as accepted. */
-  @Internal
   public Future<Boolean> isAccepted(Recipient chat) {
     // The exchange of keys may be waiting for it, so it must not wait for a turn.
     return procedures.spawn(
@@ -290,7 +273,6 @@ public final class EncryptedClient {
   }
 
   /** Whether the node lists a chat as accepted. */
-  @Internal
   public Future<Boolean> isListedAsAccepted(Recipient chat) {
     return procedures.spawn(() -> isListed(chat));
   }
@@ -313,7 +295,6 @@ public final class EncryptedClient {
   /**
    * For each chat in which a missing key has arrived, a number that grows with each further one.
    */
-  @Internal
   public Map<Recipient, Long> keyArrivals() {
     return exchange.missing.lastArrivals();
   }
@@ -322,7 +303,6 @@ public final class EncryptedClient {
    * A number that stays the same for as long as {@link #note} gets every event; 0 while it gets
    * none.
    */
-  @Internal
   public long connection() {
     return exchange.connection();
   }
@@ -353,7 +333,6 @@ public final class EncryptedClient {
    * Does what {@link #open} does, but leaves out only addressed records. The further messages are
    * decrypted if the device has their key, and have no effect on the exchange of keys.
    */
-  @Internal
   public Future<List<ReadMessage>> openAll(Recipient with, List<Message> messages) {
     return procedures.call(() -> read(with, messages).all());
   }
@@ -368,13 +347,11 @@ public final class EncryptedClient {
    *
    * @param listener runs in any thread, and must not block
    */
-  @Internal
   public void onKeys(Consumer<Recipient> listener) {
     exchange.missing.onArrival(listener);
   }
 
   /** How long the node keeps messages; {@link Long#MAX_VALUE} for ever, or if it does not say. */
-  @Internal
   public Future<Long> retentionMs() {
     return procedures.call(exchange.retention::find);
   }
@@ -382,25 +359,21 @@ public final class EncryptedClient {
   /**
    * Who is out of the network, and who has a new key. It is cached for a minute, and never fails.
    */
-  @Internal
   public Future<KeyChanges> keyChanges() {
     return procedures.call(roster::find);
   }
 
   /** The same as the node has it now. It fails unless the node is of the user's private network. */
-  @Internal
   public Future<KeyChanges> readKeyChanges() {
     return procedures.call(roster::read);
   }
 
   /** The same as this device last saw it. It blocks on the disk. */
-  @Internal
   public KeyChanges knownKeyChanges() {
     return roster.known();
   }
 
   /** The id of the roster of this device's network; null for none. It blocks on the disk. */
-  @Internal
   public Hash knownNetwork() {
     return roster.network();
   }
@@ -409,7 +382,6 @@ public final class EncryptedClient {
    * What stands for the user's present secret; empty if this device lacks it. It blocks on the
    * disk.
    */
-  @Internal
   public Bytes presentKey() {
     return device
         .state()
@@ -422,7 +394,6 @@ public final class EncryptedClient {
    * Whether a message was sealed with the key that only the holders of that secret have. It blocks
    * on the disk.
    */
-  @Internal
   public boolean isUnderOwnKey(ReadMessage read) {
     return read.protection() instanceof Protection.Encrypted
         && device
@@ -462,37 +433,31 @@ public final class EncryptedClient {
   }
 
   /** The state of a group or channel, from its signed ops. It is cached for a minute. */
-  @Internal
   public Future<GroupState> groupState(Hash chat) {
     return procedures.call(() -> groups.find(chat).state());
   }
 
   /** The same after asking the node for new ops. */
-  @Internal
   public Future<GroupState> readGroup(Hash chat) {
     return procedures.call(() -> groups.read(chat).state());
   }
 
   /** The state of a group as this device last saw it; null if it has not. It blocks on the disk. */
-  @Internal
   public GroupState knownGroupState(Hash chat) {
     return groups.knownState(chat);
   }
 
   /** The ops of a group that this device has; empty if it has none. It blocks on the disk. */
-  @Internal
   public List<MemberOp> knownGroupOps(Hash chat) {
     return groups.known(chat).ops();
   }
 
   /** Where the node's list of these ops ended; empty if none was read. It blocks on the disk. */
-  @Internal
   public String knownOpsCursor(Hash chat) {
     return groups.known(chat).cursor();
   }
 
   /** The timer of a group, from its signed ops. It asks the node for new ones. */
-  @Internal
   public Future<Duration> groupTimer(Hash chat) {
     return procedures.call(
         () -> {

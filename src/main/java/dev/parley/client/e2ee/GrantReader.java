@@ -3,11 +3,11 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;

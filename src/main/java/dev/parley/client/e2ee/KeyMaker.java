@@ -4,10 +4,10 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

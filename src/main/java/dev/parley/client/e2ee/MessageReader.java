@@ -4,12 +4,12 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;

@@ -2,13 +2,11 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Retries;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
@@ -26,7 +24,6 @@ import java.util.function.UnaryOperator;
  * The user's one secret for encrypted messages, which all of the user's devices hold. Its public
  * key is published in the user's identity.
  */
-@Stable
 public final class OwnKeys {
 
   private static final long FIRST_RETRY_MS = 1_000;
@@ -114,7 +111,6 @@ public final class OwnKeys {
    * last one again, if this device has its key. It is for a user who has just joined a network,
    * where a missing identity is expected and no sign that the node hides one.
    */
-  @Internal
   public Future<KeyStatus> restore() {
     return client.procedures().call(this::askNodeAndRestore);
   }

@@ -2,19 +2,17 @@ package dev.parley.client.files;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.client.ApiException;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.PieceReader.Chunk;
 import dev.parley.protocol.Hash;
@@ -38,7 +36,6 @@ import java.util.function.Function;
  * FileException}, or as those of {@link ParleyClient} do: for example with an {@link ApiException}
  * whose code is {@code quota_exceeded} or {@code disk_low}.
  */
-@Stable
 public final class FileClient {
 
   /** The author chooses the size of a file, so {@link #read} needs a limit. */
@@ -80,7 +77,6 @@ public final class FileClient {
   }
 
   /** The same for a caller who sends the message, and may add a timer and the previous text. */
-  @Internal
   public <T> Future<T> send(
       Recipient to,
       List<FileUpload> files,
@@ -126,7 +122,7 @@ public final class FileClient {
   public Future<Void> cancel(FileUpload file) {
     return uploader
         .cancel(file)
-        .map(sealed -> client.procedures().run(() -> uploader.withdraw(sealed.chat(), sealed.id())))
+        .map(begun -> client.procedures().run(() -> uploader.withdraw(begun.chat(), begun.id())))
         .orElseGet(Future::succeededFuture);
   }
 

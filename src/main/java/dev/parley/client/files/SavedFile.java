@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.PieceReader.Chunk;
 import dev.parley.protocol.Blake3;

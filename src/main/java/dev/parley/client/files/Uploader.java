@@ -4,13 +4,13 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.Attachment;
 import dev.parley.client.ClosedException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.cipher.PieceCipher;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileProgress.Stage;
 import dev.parley.client.files.UploadJournal.Entry;
 import dev.parley.protocol.Blake3;

@@ -1,7 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
-import dev.parley.base.Stable;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
@@ -25,7 +23,6 @@ import java.util.stream.Stream;
  * Joins groups and private networks by links, and makes, lists and revokes links. It needs none of
  * a group's ops, so it also works in a group that somebody has flooded. Thread-safe.
  */
-@Stable
 public final class LinkClient {
 
   private final ParleyClient client;
@@ -54,7 +51,6 @@ public final class LinkClient {
    * A client that tells a listener of each group or network that the user joins. The listener may
    * block.
    */
-  @Internal
   public LinkClient reportingJoins(BiConsumer<Hash, JoinLink> listener) {
     return new LinkClient(client, listener);
   }
@@ -83,7 +79,6 @@ public final class LinkClient {
   }
 
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */
-  @Internal
   public Future<LinkPreview> joinAsNode(JoinLink link) {
     return procedures.call(() -> new Joining(client, link).join(Role.NODE));
   }

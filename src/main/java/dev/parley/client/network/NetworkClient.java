@@ -2,9 +2,7 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
@@ -39,7 +37,6 @@ import java.util.function.Function;
  * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
  * NotPrivateException}.
  */
-@Stable
 public final class NetworkClient {
 
   private final ParleyClient client;
@@ -68,7 +65,6 @@ public final class NetworkClient {
   }
 
   /** The nodes at which the client can go on, with their peer ids. It works at any node. */
-  @Internal
   public Future<Map<URI, NodeId>> fallbacks() {
     return procedures.call(this::findFallbacks);
   }
@@ -117,7 +113,6 @@ public final class NetworkClient {
   }
 
   /** The verified names of those users who have one. It works at a node of any kind. */
-  @Internal
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return procedures.call(() -> namesOf(users));
   }
@@ -131,7 +126,6 @@ public final class NetworkClient {
   }
 
   /** The names of the former members who store the most at the node. It is for admins. */
-  @Internal
   public Future<Map<Address, String>> formerNames() {
     return procedures.call(
         () -> {
@@ -142,14 +136,12 @@ public final class NetworkClient {
   }
 
   /** Whether a key is an admin or a member of the network. */
-  @Internal
   public Future<Boolean> isPerson(Address address) {
     return procedures.call(
         () -> !lists.membersAmong(lists.requireNetwork().id(), Set.of(address)).isEmpty());
   }
 
   /** Those of the keys who are people of the network; none at a local or open node. */
-  @Internal
   public Future<Set<Address>> peopleAmong(Collection<Address> keys) {
     List<Address> copy = List.copyOf(keys);
     return procedures.call(
@@ -177,7 +169,6 @@ public final class NetworkClient {
   }
 
   /** What {@link #remove} would take along: the links of a person, or the other nodes of a node. */
-  @Internal
   public Future<List<Address>> takenAlong(Address address) {
     return procedures.call(() -> removal(address).takenAlong());
   }
@@ -197,13 +188,11 @@ public final class NetworkClient {
   }
 
   /** The people who are in as successors of a key, or of its successors. */
-  @Internal
   public Future<Set<Address>> successorsOf(Address old) {
     return procedures.call(() -> removal(old).successors());
   }
 
   /** The verified leaves that name a successor. The list of the roster's ops may lack some. */
-  @Internal
   public Future<List<MemberOp>> leavesWithSuccessor(Hash network) {
     return procedures.call(() -> lists.successors(network));
   }

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a device stores for a user, in one SQLite database: keys, settings, chats and messages.
@@ -24,6 +26,7 @@ import java.util.function.UnaryOperator;
  * loses its oldest messages.
  */
 @Stable
+@NullMarked
 public final class ChatStorage {
 
   private static final long MAX_FILE_BYTES = 1L << 30;
@@ -40,10 +43,13 @@ public final class ChatStorage {
   private final History history;
 
   /** Null for a storage in memory. */
-  private final Address user;
+  private final @Nullable Address user;
 
   ChatStorage(
-      Database database, Address user, long maxBytes, UnaryOperator<DeviceStore> watchKeys) {
+      Database database,
+      @Nullable Address user,
+      long maxBytes,
+      UnaryOperator<DeviceStore> watchKeys) {
     this.database = database;
     this.user = user;
     this.device = new Folder(database, "device");

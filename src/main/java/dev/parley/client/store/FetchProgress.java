@@ -1,6 +1,5 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Stable;
 import java.time.Instant;
 import java.util.List;
 
@@ -14,7 +13,6 @@ import java.util.List;
  * @param missing the periods whose messages the nodes had deleted before the device could fetch
  *     them, the oldest first
  */
-@Stable
 public record FetchProgress(
     int done, int chats, Instant reached, Instant listed, List<Period> missing) {
 

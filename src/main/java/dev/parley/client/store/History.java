@@ -1,8 +1,8 @@
 package dev.parley.client.store;
 
-import dev.parley.client.Content;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;

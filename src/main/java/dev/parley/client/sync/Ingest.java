@@ -2,8 +2,8 @@ package dev.parley.client.sync;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.client.Content;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;

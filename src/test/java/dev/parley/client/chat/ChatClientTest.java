@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;

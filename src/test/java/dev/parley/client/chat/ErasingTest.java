@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;

@@ -4,13 +4,13 @@ import static dev.parley.Wait.await;
 
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.TestSealer;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.TestStorage;

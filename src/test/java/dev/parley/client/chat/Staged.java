@@ -1,9 +1,9 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.store.ChatStorage;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;

@@ -4,16 +4,16 @@ import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.store.TestStorage;

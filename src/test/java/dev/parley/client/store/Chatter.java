@@ -1,7 +1,7 @@
 package dev.parley.client.store;
 
-import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;

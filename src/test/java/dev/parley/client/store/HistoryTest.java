@@ -3,9 +3,9 @@ package dev.parley.client.store;
 import static dev.parley.client.store.Chatter.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Bytes;

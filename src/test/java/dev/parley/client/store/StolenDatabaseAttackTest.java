@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.SecretFile;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

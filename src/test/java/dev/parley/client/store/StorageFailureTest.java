@@ -4,10 +4,10 @@ import static dev.parley.client.store.Chatter.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.Draft;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.client.cipher.OneTimeCipher;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import java.io.BufferedReader;

@@ -8,13 +8,13 @@ import static dev.parley.node.http.PoolNodes.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;

@@ -1,8 +1,8 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.text.ContentText;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Markdown.Block;
 import dev.parley.client.conversation.Markdown.Kind;

@@ -1,13 +1,13 @@
 package dev.parley.cli.chat.text;
 
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.ReadReceipt;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Reactions;

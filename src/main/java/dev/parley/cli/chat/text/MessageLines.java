@@ -2,9 +2,9 @@ package dev.parley.cli.chat.text;
 
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.Content;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ReadReceipt;
+import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;

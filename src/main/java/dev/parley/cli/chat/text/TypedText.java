@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.text;
 
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Markdown.Block;
 import dev.parley.client.conversation.Markdown.Kind;

@@ -2,8 +2,8 @@ package dev.parley.cli.chat.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.util.HashMap;

@@ -4,9 +4,9 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.files.FileClient;

@@ -33,10 +33,8 @@ public final class EchoBot {
                         .ignoreElement()
                         .doOnError(Throwable::printStackTrace)
                         .onErrorComplete());
-    return chat.encrypted()
-        .keys()
-        .publish()
-        .doOnSuccess(keys -> System.out.println("Write to the bot " + chat.address()))
-        .flatMapCompletable(keys -> answers);
+    return chat.publishKey()
+        .doOnComplete(() -> System.out.println("Write to the bot " + chat.address()))
+        .andThen(answers);
   }
 }

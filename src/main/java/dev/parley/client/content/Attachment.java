@@ -1,10 +1,11 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
 import dev.parley.base.VisibleCharacters;
-import dev.parley.client.IdentityBlob.Item;
+import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Pieces;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The description of a file that is attached to a message. All of it is its author's claim.
@@ -27,6 +29,7 @@ import java.util.regex.Pattern;
  * @param name without paths, and without characters that hide or reverse text; may be empty
  */
 @Stable
+@NullMarked
 public record Attachment(
     Bytes key,
     Hash id,
@@ -81,6 +84,7 @@ public record Attachment(
   }
 
   /** The files in the control of a message with text. Malformed ones are left out. */
+  @Internal
   public static List<Attachment> in(Bytes control) {
     List<Item> items = Item.all(control);
     List<Attachment> files = read(items, ITEM, MAX_FILES);
@@ -146,6 +150,7 @@ public record Attachment(
   }
 
   /** Encodes this attachment as an item for the control of a message; empty if it is expired. */
+  @Internal
   public Bytes toControl() {
     if (isExpired()) {
       return Bytes.EMPTY;
@@ -169,6 +174,7 @@ public record Attachment(
   }
 
   /** Sanitizes a name, so that it is safe to display and to use as a file name. */
+  @Internal
   public static String clean(String name) {
     StringBuilder safe = new StringBuilder();
     name.codePoints()
@@ -203,6 +209,7 @@ public record Attachment(
   }
 
   /** A number of bytes, for people: "213 KB", "1.4 MB". */
+  @Internal
   public static String describe(long bytes) {
     if (bytes <= 999_000) {
       return (bytes + 999) / 1_000 + " KB";

@@ -1,10 +1,10 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.IdentityBlob.Item;
+import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;

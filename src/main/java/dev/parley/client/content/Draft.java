@@ -1,4 +1,4 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
@@ -8,8 +8,9 @@ import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Message;
-import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The type, text and control of a message. {@link Content} says what they mean.
@@ -20,7 +21,8 @@ import java.util.Map;
  * @param directive how nodes treat the message
  */
 @Stable
-public record Draft(String text, int type, Bytes control, Directive directive) {
+@NullMarked
+public record Draft(String text, int type, Bytes control, @Internal Directive directive) {
 
   /** A message without a directive. */
   public Draft(String text, int type, Bytes control) {
@@ -43,6 +45,7 @@ public record Draft(String text, int type, Bytes control, Directive directive) {
   }
 
   /** The same message with this directive. */
+  @Internal
   public Draft with(Directive other) {
     return new Draft(text, type, control, other);
   }
@@ -58,30 +61,11 @@ public record Draft(String text, int type, Bytes control, Directive directive) {
    */
   @Internal
   public record Conditions(
-      String opsCursor,
-      String rosterCursor,
-      Map<Address, Identity.Version> identities,
-      Hash record) {
+      @Nullable String opsCursor,
+      @Nullable String rosterCursor,
+      @Nullable Map<Address, Identity.Version> identities,
+      @Nullable Hash record) {
 
     public static final Conditions NONE = new Conditions(null, null, null, null);
-
-    void addTo(JsonObject body) {
-      JsonObject json = new JsonObject();
-      if (opsCursor != null) {
-        json.put("ops", opsCursor);
-      }
-      if (rosterCursor != null) {
-        json.put("roster", rosterCursor);
-      }
-      if (identities != null) {
-        json.put("identities", RecordJson.versions(identities));
-      }
-      if (record != null) {
-        json.put("record", record.toHex());
-      }
-      if (!json.isEmpty()) {
-        body.put("if", json);
-      }
-    }
   }
 }

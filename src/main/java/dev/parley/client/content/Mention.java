@@ -1,7 +1,8 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A part of a text that names a user. Readers show their own name for the user in its place.
@@ -11,6 +12,7 @@ import dev.parley.protocol.Address;
  * @param user {@link #ALL} for everybody in the group
  */
 @Stable
+@NullMarked
 public record Mention(int start, int end, Address user) {
 
   /** The address of {@code @all}. It counts only if an admin wrote it. */

@@ -1,4 +1,4 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
 import dev.parley.base.Emoji;
 import dev.parley.base.Internal;
@@ -11,9 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What a message says. Each kind of message is a record here, and a row in {@link Type}. */
 @Stable
+@NullMarked
 public sealed interface Content {
 
   /**
@@ -67,11 +70,13 @@ public sealed interface Content {
     }
 
     /** The {@code msg_type} of an encrypted record. It tells only whether a text is inside. */
+    @Internal
     public static int sealed(int inner) {
       return inner == TEXT.number ? inner : SEALED;
     }
 
     /** Whether a {@code msg_type} is reserved for encryption. */
+    @Internal
     public static boolean isReserved(int number) {
       return number > TEXT.number && number <= LAST_RESERVED;
     }
@@ -105,7 +110,7 @@ public sealed interface Content {
   }
 
   /** The id of the message that it refers to, which is then quoted; null for none. */
-  default Hash refersTo() {
+  default @Nullable Hash refersTo() {
     return null;
   }
 
@@ -162,12 +167,12 @@ public sealed interface Content {
    */
   record Text(
       String text,
-      Hash replyTo,
+      @Nullable Hash replyTo,
       List<Attachment> files,
       Markup markup,
       boolean forwarded,
       Duration timer,
-      Previous previous)
+      @Nullable Previous previous)
       implements Content {
 
     public Text {
@@ -178,7 +183,7 @@ public sealed interface Content {
       files = List.copyOf(files);
     }
 
-    public Text(String text, Hash replyTo, List<Attachment> files) {
+    public Text(String text, @Nullable Hash replyTo, List<Attachment> files) {
       this(text, replyTo, files, Markup.NONE, false, Duration.ZERO, null);
     }
 
@@ -231,7 +236,7 @@ public sealed interface Content {
       return new Text(newText, replyTo, files, markup, forwarded, timer, previous);
     }
 
-    public Text withReplyTo(Hash newReplyTo) {
+    public Text withReplyTo(@Nullable Hash newReplyTo) {
       return new Text(text, newReplyTo, files, markup, forwarded, timer, previous);
     }
 
@@ -251,7 +256,7 @@ public sealed interface Content {
       return new Text(text, replyTo, files, markup, forwarded, newTimer, previous);
     }
 
-    public Text withPrevious(Previous newPrevious) {
+    public Text withPrevious(@Nullable Previous newPrevious) {
       return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious);
     }
 
@@ -261,7 +266,7 @@ public sealed interface Content {
     }
 
     @Override
-    public Hash refersTo() {
+    public @Nullable Hash refersTo() {
       return replyTo;
     }
 

@@ -1,4 +1,4 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;

@@ -1,6 +1,6 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
-import dev.parley.client.IdentityBlob.Item;
+import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

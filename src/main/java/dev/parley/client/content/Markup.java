@@ -1,9 +1,10 @@
-package dev.parley.client;
+package dev.parley.client.content;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * How to show a text.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param mentions ordered by their place in the text
  */
 @Stable
+@NullMarked
 public record Markup(boolean markdown, List<Mention> mentions) {
 
   /** Further mentions in a message stay plain text. */
