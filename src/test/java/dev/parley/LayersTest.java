@@ -101,9 +101,6 @@ class LayersTest {
           Map.entry("neighbours.demos", "proof bus mail server client"),
           Map.entry("cli", "shell load key link chat node network direct demos bench"));
 
-  /** These names stand in the client and in one other package. */
-  private static final Set<String> ALSO_IN_THE_CLIENT = Set.of("Loop", "Eraser", "Retention");
-
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
   private final JavaClasses classes =
       new ClassFileImporter()
@@ -242,7 +239,7 @@ class LayersTest {
             classes.stream()
                 .filter(notIn(inside("rxjava3")).and(JavaClass.Predicates.TOP_LEVEL_CLASSES))
                 .map(JavaClass::getSimpleName))
-        .filteredOn(name -> !name.equals("package-info") && !ALSO_IN_THE_CLIENT.contains(name))
+        .filteredOn(name -> !name.equals("package-info"))
         .doesNotHaveDuplicates();
   }
 

@@ -39,6 +39,8 @@ final class ChatJson {
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
     JsonObject json = RecordJson.message(message.read().message());
+    // A text that was signed again has the id and the place of its first attempt.
+    json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
     // A message from an archive has zeros in the place of its signature.
     if (json.getString("sig").matches("0+")) {
       List.of("origin", "sig", "sig_version").forEach(json::remove);

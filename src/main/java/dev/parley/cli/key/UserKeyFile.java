@@ -3,6 +3,7 @@ package dev.parley.cli.key;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.NativeLibraries;
 import dev.parley.cli.shell.Terminal;
 import dev.parley.client.chat.Account;
 import dev.parley.client.store.ChatStorage;
@@ -128,6 +129,7 @@ public final class UserKeyFile {
   }
 
   private Account open(Function<byte[], SigningKey> decrypt) {
+    NativeLibraries.prepareSqlite();
     try {
       return Account.unlock(path(), decrypt);
     } catch (IOException e) {

@@ -11,12 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.conscrypt.Conscrypt;
+import org.sqlite.SQLiteJDBCLoader;
+import org.sqlite.util.LibraryLoaderUtil;
 
 /**
- * Loads the native libraries for signatures, encryption and sockets, and deletes their files at
- * once, so that even a killed process leaves none behind. Only the launcher's cache keeps a copy.
- * Each library has a slower substitute in Java, so a process runs without them.
+ * Loads the native libraries for signatures, encryption, sockets and SQLite, and deletes their
+ * files at once, so that even a killed process leaves none behind. Only the launcher's cache keeps
+ * a copy. All but SQLite have a slower substitute in Java, so a process runs without them.
  */
 public final class NativeLibraries {
 
@@ -29,6 +32,9 @@ public final class NativeLibraries {
   private static final String SECP256K1_PATH = "fr.acinq.secp256k1.lib.path";
   private static final String SECP256K1_FILE = "libsecp256k1-jni.so";
 
+  private static final String SQLITE_PATH = "org.sqlite.lib.path";
+  private static final String SQLITE_TEMPORARY = "org.sqlite.tmpdir";
+
   /** A private directory for this jar, which the launcher provides. */
   private static final String CACHE = "parley.cache";
 
@@ -40,20 +46,58 @@ public final class NativeLibraries {
    * @return false if there is no cache, or libraries can't be loaded from it
    */
   public static boolean loadCachedSignatures() {
-    String cache = System.getProperty(CACHE);
-    if (cache == null || System.getProperty(SECP256K1_PATH) != null) {
+    if (System.getProperty(SECP256K1_PATH) != null
+        || !isCached(SECP256K1_FILE, NativeLibraries::openSecp256k1)) {
       return false;
     }
-    Path file = Path.of(cache, SECP256K1_FILE);
-    if (!Files.isExecutable(file) && !cacheSecp256k1(file)) {
-      return false;
-    }
-    loadSecp256k1(file.getParent());
+    loadSecp256k1(Path.of(System.getProperty(CACHE)));
     return true;
   }
 
-  private static boolean cacheSecp256k1(Path file) {
-    try (InputStream library = openSecp256k1()) {
+  /**
+   * Tells the driver where SQLite is in the launcher's cache. Without one, it loads the library
+   * now.
+   */
+  public static void prepareSqlite() {
+    if (System.getProperty(SQLITE_PATH) != null || System.getProperty(SQLITE_TEMPORARY) != null) {
+      return;
+    }
+    String name = LibraryLoaderUtil.getNativeLibName();
+    if (isCached(
+        name,
+        () ->
+            NativeLibraries.class.getResourceAsStream(
+                LibraryLoaderUtil.getNativeLibResourcePath() + "/" + name))) {
+      System.setProperty(SQLITE_PATH, System.getProperty(CACHE));
+    } else if (!loadSqlite(TEMPORARY)) {
+      loadSqlite(Path.of(System.getProperty("user.home")));
+    }
+  }
+
+  /** If it fails, the database says so when it is opened. */
+  private static boolean loadSqlite(Path parent) {
+    try (NativeDirectory directory = NativeDirectory.in(parent)) {
+      System.setProperty(SQLITE_TEMPORARY, directory.path().toString());
+      return SQLiteJDBCLoader.initialize();
+    } catch (Exception e) {
+      return false;
+    } finally {
+      System.clearProperty(SQLITE_TEMPORARY);
+    }
+  }
+
+  /**
+   * Copies a library into the cache, unless it is there. Returns whether it can be loaded from
+   * there.
+   */
+  private static boolean isCached(String name, Supplier<InputStream> source) {
+    String cache = System.getProperty(CACHE);
+    return cache != null
+        && (Files.isExecutable(Path.of(cache, name)) || copy(source, Path.of(cache, name)));
+  }
+
+  private static boolean copy(Supplier<InputStream> source, Path file) {
+    try (InputStream library = source.get()) {
       if (library != null && Files.notExists(file)) {
         SecretFile.create(file, library.readAllBytes());
       }

@@ -11,8 +11,8 @@ import dev.parley.client.store.Coverage;
 import dev.parley.client.store.FetchProgress;
 import dev.parley.client.store.Position;
 import dev.parley.client.sync.CatchUp;
+import dev.parley.client.sync.DeviceSync;
 import dev.parley.client.sync.Listing;
-import dev.parley.client.sync.Sync;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
@@ -42,7 +42,7 @@ final class Backfill {
 
   private final ChatReader reader;
   private final ParleyClient plain;
-  private final Sync sync;
+  private final DeviceSync sync;
   private final int pageSize;
   private final BooleanSupplier isWanted;
 

@@ -46,7 +46,7 @@ public final class Chat {
   private final NavigableSet<ChatMessage> stored = new TreeSet<>();
 
   /** What waits in the outbox. */
-  private List<Letter> pending = List.of();
+  private List<OutboxLetter> pending = List.of();
 
   private final Address self;
   private final LongSupplier clock;
@@ -293,13 +293,13 @@ public final class Chat {
     }
   }
 
-  void setPending(List<Letter> letters) {
+  void setPending(List<OutboxLetter> letters) {
     pending = letters;
     show();
   }
 
   /** Goes on showing a change that was sent, until the store has been read again. */
-  void keepChange(Letter change) {
+  void keepChange(OutboxLetter change) {
     change(posted(change, Hlc.of(clock.getAsLong(), 0), lastOwnChange() + 1));
   }
 
@@ -315,9 +315,11 @@ public final class Chat {
   void show() {
     long nowMs = clock.getAsLong();
     List<Posted> changes = new ArrayList<>();
-    for (Letter letter : pending) {
+    for (OutboxLetter letter : pending) {
       if (letter.text == null) {
-        changes.add(posted(letter, Hlc.of(nowMs, 0), lastOwnChange() + changes.size() + 1));
+        long replacedTs =
+            changes.isEmpty() ? lastOwnChange() : changes.get(changes.size() - 1).ts();
+        changes.add(posted(letter, Hlc.of(nowMs, 0), replacedTs + 1));
       }
     }
     Function<Hash, List<Posted>> changesOf = ChatView.changesByTarget(changes);
@@ -327,7 +329,7 @@ public final class Chat {
       List<Posted> own = changesOf.apply(message.id());
       shown.put(message.id(), isDue || !own.isEmpty() ? message.with(own, nowMs) : message);
     }
-    for (Letter letter : pending) {
+    for (OutboxLetter letter : pending) {
       // Its event may come before the node's answer.
       if (letter.text != null
           && (letter.first == null || !shown.containsKey(letter.first.id(self)))) {
@@ -366,7 +368,7 @@ public final class Chat {
   }
 
   /** A letter as the rules see it. A change must be later than the one that it replaces. */
-  private Posted posted(Letter letter, long hlc, long earliestTs) {
+  private Posted posted(OutboxLetter letter, long hlc, long earliestTs) {
     return new Posted(
         letter.id,
         self,

@@ -563,7 +563,11 @@ public final class ChatClient {
    */
   public Future<ChatPage> search(
       String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
-    return procedures.call(() -> reader.view().search(words, chat, author, filter));
+    return procedures.call(
+        () -> {
+          reader.eraseExpired();
+          return reader.view().search(words, chat, author, filter);
+        });
   }
 
   /**

@@ -21,7 +21,7 @@ import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.StorageException;
 import dev.parley.client.sync.CatchUp;
-import dev.parley.client.sync.Sync;
+import dev.parley.client.sync.DeviceSync;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ChatReader {
 
   final EncryptedClient client;
   final ChatStorage storage;
-  final Sync sync;
+  final DeviceSync sync;
   final ContinuedDialogs dialogs;
 
   private final Address self;
@@ -59,7 +59,7 @@ final class ChatReader {
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();
-    this.sync = new Sync(client, storage);
+    this.sync = new DeviceSync(client, storage);
     this.dialogs = new ContinuedDialogs(client, storage.shared());
   }
 
@@ -162,6 +162,14 @@ final class ChatReader {
     return answer;
   }
 
+  /** The stored messages of a chat, and of the dialogs with the earlier keys of its peer. */
+  List<ChatMessage> stored(Recipient chat, History.Range range, int limit) {
+    StoreView view = view();
+    return dialogs.partsOf(chat).stream()
+        .flatMap(part -> view.rows(part, range, limit).all().stream())
+        .toList();
+  }
+
   static void requireLimit(int limit) {
     if (limit < 1 || limit > MAX_PAGE) {
       throw new Malformed("limit", "must be 1 to " + MAX_PAGE);
@@ -219,7 +227,7 @@ final class ChatReader {
    *
    * @param beginsWithPage whether the first request fetches a page, and does not compare
    * @param limit how many messages are probably needed
-   * @param needed tells that position, by what the store has after each step
+   * @param needed tells that position, by what the store has so far
    */
   CatchUp catchUp(Recipient chat, boolean beginsWithPage, int limit, Supplier<Position> needed) {
     prepare();
@@ -234,8 +242,12 @@ final class ChatReader {
     if (beginsWithPage) {
       pass.fetch(limit);
     }
+    Position target = Position.START;
     for (int steps = 0, size = limit; steps < MAX_STEPS && !pass.isDone(); steps++) {
-      Position target = needed.get().orEarlier(gap);
+      // That reads the whole page, so a long pass does it less and less often.
+      if (Integer.bitCount(steps) <= 1 || pass.covers(target)) {
+        target = needed.get().orEarlier(gap);
+      }
       if (pass.covers(target)) {
         break;
       }

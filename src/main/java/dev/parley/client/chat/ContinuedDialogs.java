@@ -76,7 +76,7 @@ final class ContinuedDialogs {
       return List.of(chat);
     }
     // Another device may have accepted a key of which this one has not heard yet.
-    await(client.keyChanges());
+    await(client.keyChanges().otherwiseEmpty());
     return keysOf(peer.address(), accepted()).stream().<Recipient>map(Recipient.Peer::new).toList();
   }
 

@@ -11,6 +11,7 @@ import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredChat;
 import dev.parley.client.sync.Listing;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
@@ -93,7 +94,7 @@ final class Conversations {
     Map<Address, Instant> contacts = settings.contacts();
     contacts
         .keySet()
-        .forEach(peer -> chats.computeIfAbsent(new Recipient.Peer(peer), storage.chats()::get));
+        .forEach(peer -> chats.computeIfAbsent(new Recipient.Peer(peer), StoredChat::new));
     Stream.concat(
             reader.dialogs.accepted().keySet().stream(),
             settings.formerKeys().stream()
@@ -107,6 +108,8 @@ final class Conversations {
         .map(
             chat ->
                 new Placed(chat, Position.of(stampOf(chat, contacts), chat.recipient.chat(self))))
+        // A dialog that was only opened is no conversation yet.
+        .filter(one -> one.place.hlc() > 0 || one.chat.kind != ChatKind.DM)
         .sorted(Comparator.comparing(Placed::place).reversed())
         .toList();
   }
@@ -120,7 +123,7 @@ final class Conversations {
     return stamp == 0
             && chat.recipient instanceof Recipient.Peer peer
             && contacts.containsKey(peer.address())
-        ? Hlc.of(contacts.get(peer.address()).toEpochMilli(), 0)
+        ? Hlc.of(contacts.get(peer.address()).toEpochMilli(), 1)
         : stamp;
   }
 

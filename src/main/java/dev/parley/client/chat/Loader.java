@@ -12,6 +12,7 @@ import dev.parley.client.store.Position;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -37,9 +38,6 @@ final class Loader {
 
   /** The most members of a group whose names are fetched when it is opened. */
   private static final int MEMBERS = 500;
-
-  /** A comparison of nodes skips the newest records, which may still be in transit. */
-  private static final long NOT_COMPARED_MS = 10_000;
 
   private final ChatClient client;
   private final ChatModel model;
@@ -304,7 +302,7 @@ final class Loader {
     chat.arrivedMeanwhile = new ArrayList<>();
     History.Range range = new History.Range(start, Position.END, false);
     model.use(
-        call(() -> client.reader().view().rows(chat.recipient, range, Chat.MAX_ENTRIES).all()),
+        call(() -> client.reader().stored(chat.recipient, range, Chat.MAX_ENTRIES)),
         all -> reloaded(chat, start, all.stream().filter(ChatMessage::isShown).toList()),
         failure -> {
           chat.arrivedMeanwhile = null;
@@ -418,7 +416,7 @@ final class Loader {
         .filter(domain -> "message".equals(domain.getString("domain")))
         .map(domain -> domain.getLong("equal_ms_ago"))
         .filter(ago -> ago != null)
-        .map(ago -> nowMs - ago - NOT_COMPARED_MS)
+        .map(ago -> nowMs - ago - Limits.LIVE_EDGE_MS)
         .toList();
   }
 

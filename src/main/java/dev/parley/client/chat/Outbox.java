@@ -42,7 +42,7 @@ final class Outbox {
   private final ChatClient client;
   private final Procedures procedures;
   private final OutboxStore store;
-  private final List<Letter> letters = new ArrayList<>();
+  private final List<OutboxLetter> letters = new ArrayList<>();
 
   /** The end of the last work on the store. Letters are stored in their order. */
   private Future<?> stored = Future.succeededFuture();
@@ -66,7 +66,7 @@ final class Outbox {
   /** Takes over what earlier programs have not sent. */
   void load() {
     isLoaded = false;
-    Future<List<Letter>> earlier =
+    Future<List<OutboxLetter>> earlier =
         inOrder(
             () -> store.load((letter, cause) -> model.execute(() -> tellRefused(letter, cause))));
     model.use(
@@ -78,7 +78,7 @@ final class Outbox {
         });
   }
 
-  private void loaded(List<Letter> earlier) {
+  private void loaded(List<OutboxLetter> earlier) {
     isLoaded = true;
     Set<Hash> known = letters.stream().map(letter -> letter.id).collect(Collectors.toSet());
     letters.addAll(0, earlier.stream().filter(letter -> !known.contains(letter.id)).toList());
@@ -104,8 +104,9 @@ final class Outbox {
   boolean add(Chat chat, Outgoing text, Content content) {
     byte[] id = new byte[Hash.LENGTH];
     SharedRandom.INSTANCE.nextBytes(id);
-    Letter letter =
-        new Letter(store, Hash.of(id), chat.recipient, client.reader().nowMs(), text, content);
+    OutboxLetter letter =
+        new OutboxLetter(
+            store, Hash.of(id), chat.recipient, client.reader().nowMs(), text, content);
     long withFiles = letters.stream().filter(other -> !other.uploads().isEmpty()).count();
     if (size() >= MAX_WAITING || !letter.uploads().isEmpty() && withFiles >= MAX_FILES) {
       return false;
@@ -132,8 +133,8 @@ final class Outbox {
   }
 
   private void sendNext() {
-    Set<Letter.Lane> lanes = new HashSet<>();
-    for (Letter letter : List.copyOf(letters)) {
+    Set<OutboxLetter.Lane> lanes = new HashSet<>();
+    for (OutboxLetter letter : List.copyOf(letters)) {
       if (isLoaded
           && lanes.add(letter.lane())
           && letters.contains(letter)
@@ -144,7 +145,7 @@ final class Outbox {
     }
   }
 
-  private void send(Letter letter) {
+  private void send(OutboxLetter letter) {
     letter.isSending = true;
     if (model.connection == ChatModel.Connection.LIVE && !letter.waitsForKey) {
       remarkLane(letter, "");
@@ -157,7 +158,7 @@ final class Outbox {
   }
 
   /** It runs as a procedure. */
-  private Outcome deliver(Letter letter) {
+  private Outcome deliver(OutboxLetter letter) {
     while (true) {
       try {
         Sent sent =
@@ -180,7 +181,7 @@ final class Outbox {
     }
   }
 
-  private Sent deliverText(Letter letter) {
+  private Sent deliverText(OutboxLetter letter) {
     if (letter.first == null) {
       return client.writer().send(letter.chat, letter.text, letter);
     }
@@ -195,7 +196,7 @@ final class Outbox {
     return client.writer().send(letter.chat, (Content.Text) letter.content, letter.text, letter);
   }
 
-  private void sent(Letter letter, Outcome outcome) {
+  private void sent(OutboxLetter letter, Outcome outcome) {
     Chat chat = model.chats.with(letter.chat);
     letters.remove(letter);
     if (outcome.message != null) {
@@ -214,7 +215,7 @@ final class Outbox {
     sendNext();
   }
 
-  private void failed(Letter letter, Throwable failure) {
+  private void failed(OutboxLetter letter, Throwable failure) {
     letter.isSending = false;
     if (!letters.contains(letter)) {
       // It was cancelled meanwhile.
@@ -242,25 +243,25 @@ final class Outbox {
     }
   }
 
-  private void wait(Letter letter, String remark) {
+  private void wait(OutboxLetter letter, String remark) {
     letter.isWaiting = true;
     remarkLane(letter, remark);
   }
 
-  private void remarkLane(Letter first, String remark) {
+  private void remarkLane(OutboxLetter first, String remark) {
     letters.stream()
         .filter(letter -> letter.lane().equals(first.lane()))
         .forEach(letter -> letter.remark = remark);
     show(first.chat);
   }
 
-  private void drop(Letter letter) {
+  private void drop(OutboxLetter letter) {
     letters.remove(letter);
     show(letter.chat);
     model.use(inOrder(() -> ChatReader.tryToFetch(() -> store.remove(letter))), removed -> {});
   }
 
-  private void tellRefused(Letter letter, Throwable failure) {
+  private void tellRefused(OutboxLetter letter, Throwable failure) {
     Chat chat = model.chats.with(letter.chat);
     if (letter.text == null) {
       model.listener.refusedChange(chat, letter.content, failure);
@@ -270,7 +271,7 @@ final class Outbox {
   }
 
   /** Draws again only when the words change. */
-  private void showProgress(Letter letter, FileUpload file) {
+  private void showProgress(OutboxLetter letter, FileUpload file) {
     List<FileUpload> all = letter.uploads();
     String which = all.size() == 1 ? "" : " " + (all.indexOf(file) + 1) + " of " + all.size();
     AtomicReference<String> shown = new AtomicReference<>("");
@@ -284,7 +285,7 @@ final class Outbox {
         });
   }
 
-  private void showProgress(Letter letter, String remark) {
+  private void showProgress(OutboxLetter letter, String remark) {
     if (letter.isSending && letters.contains(letter)) {
       letter.remark = remark;
       show(letter.chat);
@@ -293,18 +294,18 @@ final class Outbox {
 
   /** See {@link ChatModel#cancel}. */
   boolean cancel(Chat chat) {
-    List<Letter> own =
+    List<OutboxLetter> own =
         letters.stream().filter(letter -> letter.chat.equals(chat.recipient)).toList();
-    Set<Letter.Lane> keyless =
+    Set<OutboxLetter.Lane> keyless =
         own.stream()
             .filter(letter -> letter.waitsForKey)
-            .map(Letter::lane)
+            .map(OutboxLetter::lane)
             .collect(Collectors.toSet());
-    List<Letter> cancelled =
+    List<OutboxLetter> cancelled =
         own.stream()
             .filter(letter -> !letter.uploads().isEmpty() || keyless.contains(letter.lane()))
             .toList();
-    for (Letter letter : cancelled) {
+    for (OutboxLetter letter : cancelled) {
       letter.uploads().forEach(client.files()::cancel);
       // An upload that is on its way leaves the queue when it fails. A text that may be stored
       // stays.

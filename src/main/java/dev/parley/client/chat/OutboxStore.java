@@ -55,7 +55,7 @@ final class OutboxStore {
     this.store = storage.document("outbox");
   }
 
-  void add(Letter letter) {
+  void add(OutboxLetter letter) {
     JsonObject json = JsonObject.of("chat", letter.chat.toString(), "written", letter.writtenMs);
     if (letter.text != null) {
       json.put("concern", letter.text.concern().name()).put("encrypted", letter.text.isEncrypted());
@@ -82,7 +82,7 @@ final class OutboxStore {
    *
    * @throws Taken if another program was first. The letter then has that program's attempt.
    */
-  void claim(Letter letter, Content content, Repeats.Attempt first) {
+  void claim(OutboxLetter letter, Content content, Repeats.Attempt first) {
     try {
       change(
           all -> {
@@ -104,7 +104,7 @@ final class OutboxStore {
     }
   }
 
-  void remove(Letter letter) {
+  void remove(OutboxLetter letter) {
     change(all -> all.remove(letter.id.toHex()));
   }
 
@@ -113,15 +113,15 @@ final class OutboxStore {
    *
    * @param lost gets each whose files can no longer be read
    */
-  List<Letter> load(BiConsumer<Letter, IOException> lost) {
-    List<Letter> letters = new ArrayList<>();
+  List<OutboxLetter> load(BiConsumer<OutboxLetter, IOException> lost) {
+    List<OutboxLetter> letters = new ArrayList<>();
     for (Map.Entry<String, Object> stored : parse(store.read())) {
       JsonObject json = (JsonObject) stored.getValue();
       Hash id = Hash.parse(stored.getKey());
       try {
         letters.add(letterOf(id, json, firstOf(json) == null ? uploadsOf(json) : List.of()));
       } catch (IOException e) {
-        Letter letter = letterOf(id, json, List.of());
+        OutboxLetter letter = letterOf(id, json, List.of());
         remove(letter);
         lost.accept(letter, e);
       }
@@ -129,7 +129,7 @@ final class OutboxStore {
     return letters;
   }
 
-  private Letter letterOf(Hash id, JsonObject json, List<FileUpload> uploads) {
+  private OutboxLetter letterOf(Hash id, JsonObject json, List<FileUpload> uploads) {
     Content content = contentOf(json);
     Outgoing text =
         content instanceof Content.Text it
@@ -142,8 +142,8 @@ final class OutboxStore {
                 WriteConcern.valueOf(json.getString("concern")),
                 json.getBoolean("encrypted"))
             : null;
-    Letter letter =
-        new Letter(
+    OutboxLetter letter =
+        new OutboxLetter(
             this,
             id,
             Recipient.parse(json.getString("chat")),

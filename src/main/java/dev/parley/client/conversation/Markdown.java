@@ -90,18 +90,6 @@ public final class Markdown {
     return result.append(text, from, text.length()).toString();
   }
 
-  /** The {@link Content#summary} without markers, and with the address in each mention. */
-  public static String summary(Content content) {
-    return content instanceof Content.Text text && !text.text().isEmpty()
-        ? withAddresses(text).text()
-        : content.summary();
-  }
-
-  /** The same text without markers. Its mentions cover the same words, at their new places. */
-  public static Content.Text withoutMarkers(Content.Text content) {
-    return flatten(content, Run::text);
-  }
-
   /** The same text without markers, and with the beginning of the address in each mention. */
   public static Content.Text withAddresses(Content.Text content) {
     return flatten(content, run -> run.mention() == null ? run.text() : address(run.mention()));

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
@@ -335,6 +336,12 @@ public final class EncryptedClient {
    */
   public Future<List<ReadMessage>> openAll(Recipient with, List<Message> messages) {
     return procedures.call(() -> read(with, messages).all());
+  }
+
+  /** Decrypts a message that this device has just sent. It blocks, but asks no node. */
+  @Internal
+  public ReadMessage openOwn(Message message) {
+    return reader.readOwn(message);
   }
 
   private MessageReader.Opened read(Recipient with, List<Message> messages) {

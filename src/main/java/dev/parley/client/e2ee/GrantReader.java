@@ -44,7 +44,7 @@ final class GrantReader {
   private final ParleyClient client;
   private final Device device;
   private final Keyrings keyrings;
-  private final Retention retention;
+  private final NodeRetention retention;
   private final Turns turns;
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
@@ -65,7 +65,7 @@ final class GrantReader {
     }
   }
 
-  GrantReader(ParleyClient client, Device device, Keyrings keyrings, Retention retention) {
+  GrantReader(ParleyClient client, Device device, Keyrings keyrings, NodeRetention retention) {
     this.client = client;
     this.device = device;
     this.keyrings = keyrings;

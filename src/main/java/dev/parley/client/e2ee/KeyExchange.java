@@ -23,7 +23,7 @@ final class KeyExchange {
   private static final long LIVE_MS = Duration.ofMinutes(6).toMillis();
 
   final Keyrings keyrings;
-  final Retention retention;
+  final NodeRetention retention;
   final MissingKeys missing = new MissingKeys();
   final KeyRequester requester;
   final KeyGiver giver;
@@ -55,7 +55,7 @@ final class KeyExchange {
     this.device = device;
     this.audiences = audiences;
     this.keyrings = new Keyrings(store);
-    this.retention = new Retention(client);
+    this.retention = new NodeRetention(client);
     this.grants = new GrantReader(client, device, keyrings, retention);
     this.requester =
         new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);

@@ -31,7 +31,7 @@ final class KeyRequester {
   private final Audiences audiences;
   private final Keyrings keyrings;
   private final GrantReader grants;
-  private final Retention retention;
+  private final NodeRetention retention;
   private final MissingKeys missing;
   private final Predicate<Recipient> isAccepted;
   private final Turns turns;
@@ -45,7 +45,7 @@ final class KeyRequester {
       Audiences audiences,
       Keyrings keyrings,
       GrantReader grants,
-      Retention retention,
+      NodeRetention retention,
       MissingKeys missing,
       Predicate<Recipient> isAccepted) {
     this.client = client;

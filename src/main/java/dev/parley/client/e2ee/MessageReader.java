@@ -86,6 +86,11 @@ final class MessageReader {
     return new Opened(all, counting, strangers);
   }
 
+  /** Decrypts a message that the user has just sent. It asks no node. */
+  ReadMessage readOwn(Message message) {
+    return open(message, exchange.keyrings.get(message.chat()), 0);
+  }
+
   private static Rejected reject(Message message) {
     return new Rejected(
         message.key().toHex(), "its author " + message.author() + " may not write here");

@@ -110,11 +110,6 @@ public final class LinkClient {
     return procedures.call(() -> maker.forGroup(group, options));
   }
 
-  /** Makes a link into the private network alone. It is for admins. */
-  public Future<NewLink> forNetwork(LinkOptions options) {
-    return procedures.call(() -> maker.forNetwork(options, Terms.NONE));
-  }
-
   /** Makes a link by which another node joins the private network. It is for admins. */
   public Future<NewLink> forNode(LinkOptions options) {
     return procedures.call(() -> maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES)));

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ChatStorage {
 
-  private static final long MAX_FILE_BYTES = 1L << 30;
-  private static final long MAX_MEMORY_BYTES = 64L << 20;
+  private static final long MAX_FILE_BYTES = 1_024L * 1_024 * 1_024;
+  private static final long MAX_MEMORY_BYTES = 64L * 1_024 * 1_024;
 
-  final Database database;
+  final DeviceDatabase database;
   private final Folder device;
   private final Folder groups;
   private final DeviceStore keys;
@@ -46,7 +46,7 @@ public final class ChatStorage {
   private final @Nullable Address user;
 
   ChatStorage(
-      Database database,
+      DeviceDatabase database,
       @Nullable Address user,
       long maxBytes,
       UnaryOperator<DeviceStore> watchKeys) {
@@ -65,7 +65,8 @@ public final class ChatStorage {
   /** A storage that is lost when the program ends. An {@code Account} has one that lasts. */
   public static ChatStorage inMemory() {
     requireSqlite();
-    Database database = new Database(null, new RowCipher(SigningKey.random().privateKey()));
+    DeviceDatabase database =
+        new DeviceDatabase(null, new RowCipher(SigningKey.random().privateKey()));
     return new ChatStorage(database, null, MAX_MEMORY_BYTES, keys -> keys);
   }
 
@@ -78,7 +79,8 @@ public final class ChatStorage {
   public static ChatStorage beside(
       Path keyFile, SigningKey key, UnaryOperator<DeviceStore> watchKeys) {
     requireSqlite();
-    Database database = new Database(fileBeside(keyFile), new RowCipher(key.privateKey()));
+    DeviceDatabase database =
+        new DeviceDatabase(fileBeside(keyFile), new RowCipher(key.privateKey()));
     return new ChatStorage(
         database,
         key.address(),

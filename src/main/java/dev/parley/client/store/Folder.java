@@ -14,13 +14,13 @@ final class Folder {
 
   private static final int MAX_DOCUMENT_BYTES = 64 * 1024 * 1024;
 
-  private final Database database;
+  private final DeviceDatabase database;
   private final Bytes name;
   private final long tag;
   private final long maxBytes;
 
   /** A folder from which nothing is evicted. */
-  Folder(Database database, String name) {
+  Folder(DeviceDatabase database, String name) {
     this(database, name, Long.MAX_VALUE);
   }
 
@@ -28,7 +28,7 @@ final class Folder {
    * @param maxBytes above it, the largest documents are deleted. So a stranger's huge one evicts no
    *     others.
    */
-  Folder(Database database, String name, long maxBytes) {
+  Folder(DeviceDatabase database, String name, long maxBytes) {
     this.database = database;
     this.name = utf8(name);
     this.tag = database.cipher.tag(this.name);

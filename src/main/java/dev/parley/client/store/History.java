@@ -15,6 +15,7 @@ import dev.parley.protocol.Hlc;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -45,12 +46,12 @@ public final class History {
   /** Among how many of the newest messages of a kind it looks for one that counts. */
   private static final int NEWEST = 64;
 
-  private final Database database;
+  private final DeviceDatabase database;
   private final MessageTable rows;
   private final SignedCopies signed;
   private final long maxBytes;
 
-  History(Database database, Inventory inventory, SignedCopies signed, long maxBytes) {
+  History(DeviceDatabase database, Inventory inventory, SignedCopies signed, long maxBytes) {
     this.database = database;
     this.rows = new MessageTable(database, inventory);
     this.signed = signed;
@@ -406,6 +407,7 @@ public final class History {
             message.attempts().stream(),
             message.changes().stream().map(change -> rows.get(chat, change.id())))
         .filter(Objects::nonNull)
+        .sorted(Comparator.comparing(StoredMessage::position))
         .toList();
   }
 

@@ -20,9 +20,9 @@ public final class Inventory {
   private static final String IN_RANGE =
       " FROM inventory WHERE chat = ? AND (stamp, prefix) >= (?, ?) AND (stamp, prefix) < (?, ?)";
 
-  private final Database database;
+  private final DeviceDatabase database;
 
-  Inventory(Database database) {
+  Inventory(DeviceDatabase database) {
     this.database = database;
   }
 

@@ -26,14 +26,14 @@ final class MessageTable {
   private static final String IN_RANGE = "(stamp, prefix) >= (?, ?) AND (stamp, prefix) < (?, ?) ";
   private static final String NEWEST_FIRST = "ORDER BY stamp DESC, prefix DESC LIMIT ?";
 
-  private final Database database;
+  private final DeviceDatabase database;
   private final RowCipher cipher;
   private final Inventory inventory;
 
   /** The damaged rows that queries have met. */
   private final Queue<Runnable> repairs = new ConcurrentLinkedQueue<>();
 
-  MessageTable(Database database, Inventory inventory) {
+  MessageTable(DeviceDatabase database, Inventory inventory) {
     this.database = database;
     this.cipher = database.cipher;
     this.inventory = inventory;

@@ -17,9 +17,9 @@ public final class SignedCopies {
   /** A node takes a message back for so long after it was signed. */
   public static final long KEPT_MS = Duration.ofDays(30).toMillis();
 
-  private final Database database;
+  private final DeviceDatabase database;
 
-  SignedCopies(Database database) {
+  SignedCopies(DeviceDatabase database) {
     this.database = database;
   }
 

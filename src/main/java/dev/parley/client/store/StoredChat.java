@@ -51,7 +51,8 @@ public final class StoredChat {
   /** Whether the node listed nothing before {@link #completeFrom}. */
   public boolean hasBeginning;
 
-  StoredChat(Recipient recipient) {
+  /** A chat of which the device knows nothing yet. */
+  public StoredChat(Recipient recipient) {
     this.recipient = recipient;
     this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
   }

@@ -28,7 +28,7 @@ public final class CatchUp {
   /** A hostile node could send pages without a message for ever. */
   private static final int MAX_EMPTY_STEPS = 8;
 
-  private final Sync sync;
+  private final DeviceSync sync;
   private final Recipient chat;
   private final Hash id;
   private final Inventory inventory;
@@ -51,7 +51,7 @@ public final class CatchUp {
   private boolean isRefused;
   private int emptySteps;
 
-  CatchUp(Sync sync, Recipient chat, long sinceMs) {
+  CatchUp(DeviceSync sync, Recipient chat, long sinceMs) {
     this.sync = sync;
     this.chat = chat;
     this.id = chat.chat(sync.client.plain().address());

@@ -33,11 +33,11 @@ final class HandBack {
 
   private static final int BATCH = 1_000;
 
-  private final Sync sync;
+  private final DeviceSync sync;
   private final EncryptedClient client;
   private final Address self;
 
-  HandBack(Sync sync) {
+  HandBack(DeviceSync sync) {
     this.sync = sync;
     this.client = sync.client;
     this.self = client.plain().address();
@@ -65,7 +65,7 @@ final class HandBack {
       }
       offerMessages(chat.chat(self));
     } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
-      LoggerFactory.getLogger(Sync.class).debug("Nothing was handed back: {}", e.toString());
+      LoggerFactory.getLogger(DeviceSync.class).debug("Nothing was handed back: {}", e.toString());
     }
   }
 

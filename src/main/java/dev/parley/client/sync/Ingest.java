@@ -45,8 +45,13 @@ final class Ingest {
    * @return whether the store has changed
    */
   boolean take(Recipient chat, List<Message> records, Consumer<StoredChat> along) {
+    return takeOpened(
+        chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), along);
+  }
+
+  /** The same for messages that are decrypted already. */
+  boolean takeOpened(Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> along) {
     long nowMs = client.plain().nowMs();
-    List<ReadMessage> opened = records.isEmpty() ? List.of() : await(client.openAll(chat, records));
     GroupState group =
         chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
     SharedSettings settings = storage.shared().read();

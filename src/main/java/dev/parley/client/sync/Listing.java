@@ -32,14 +32,14 @@ public final class Listing {
   private static final int MAX_STEPS = 4;
   private static final int FIRST_PAGE = 8;
 
-  private final Sync sync;
+  private final DeviceSync sync;
   private final ParleyClient plain;
   private final ChatStorage storage;
   private final Map<Hash, ReplicaApi.Listed> newest = new HashMap<>();
   private final Map<Recipient, Conversation> listed = new LinkedHashMap<>();
   private int searchedChats;
 
-  Listing(Sync sync) {
+  Listing(DeviceSync sync) {
     this.sync = sync;
     this.plain = sync.client.plain();
     this.storage = sync.storage;

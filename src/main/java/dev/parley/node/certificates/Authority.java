@@ -1,5 +1,7 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.node.certificates.Challenges.Way;

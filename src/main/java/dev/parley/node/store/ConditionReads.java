@@ -80,7 +80,7 @@ final class ConditionReads {
     if (!purged.isHiding()) {
       return has(chat, message);
     }
-    StoredMessage held = StoredMessage.find(database, message);
+    IndexedMessage held = IndexedMessage.find(database, message);
     return held != null && held.message().chat().equals(chat) && !purged.hides(held.message());
   }
 

@@ -84,7 +84,7 @@ final class MessageReads {
 
   /** The author need not be a member: a join that turns out to be void takes no keys with it. */
   private Message addressed(byte[] row, Group group) {
-    StoredMessage held = StoredMessage.find(database, DirectiveRows.idOf(row));
+    IndexedMessage held = IndexedMessage.find(database, DirectiveRows.idOf(row));
     return held == null || group != null && held.message().kind() != group.kind()
         ? null
         : held.message();

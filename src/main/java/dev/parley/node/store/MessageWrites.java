@@ -89,7 +89,7 @@ final class MessageWrites {
   /** Deletes a message if it is stored, and if {@code by} may erase it. */
   private void erase(Hash id, Message by) throws RocksDBException {
     batch.flushIfTouched(id);
-    StoredMessage held = StoredMessage.find(database, id);
+    IndexedMessage held = IndexedMessage.find(database, id);
     if (held != null
         && held.message().author().equals(by.author())
         && held.message().chat().equals(by.chat())
@@ -135,7 +135,7 @@ final class MessageWrites {
     }
     batch.write();
     boolean visible = isVisible(message);
-    new StoredMessage(held, seen).delete(batch, inbox);
+    new IndexedMessage(held, seen).delete(batch, inbox);
     Outcome stored = store(message);
     if (message.hlc() < held.hlc()) {
       announce(message, visible, batch::restamped);

@@ -126,7 +126,7 @@ public final class RecordWrites implements AutoCloseable {
    */
   List<Outcome> handBack(Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
       throws RocksDBException {
-    return new HandBack(this, database, batch, limits, caller, fits).apply(records);
+    return new HandBackWriter(this, database, batch, limits, caller, fits).apply(records);
   }
 
   /** Why the node takes a record with its stamp from no client; null if it may take it. */
@@ -136,7 +136,7 @@ public final class RecordWrites implements AutoCloseable {
     }
     if (record instanceof Message message
         && (retention.hasDisappeared(message)
-            || message.signed().originTs() < clock.nowMs() - HandBack.MAX_AGE_MS)) {
+            || message.signed().originTs() < clock.nowMs() - HandBackWriter.MAX_AGE_MS)) {
       return Refusal.EXPIRED;
     }
     return switch (Admission.of(record, clock.nowMs(), retention.cutoffMs(record.domain()))) {

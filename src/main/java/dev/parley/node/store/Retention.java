@@ -151,7 +151,7 @@ public final class Retention {
     List<byte[]> rows = disappeared.next(disappearedUpTo + 1, limit);
     long bytes = 0;
     for (byte[] row : rows) {
-      StoredMessage held = StoredMessage.find(database, idOf(row));
+      IndexedMessage held = IndexedMessage.find(database, idOf(row));
       if (held == null) {
         batch.delete(Column.DIRECTIVES, row); // Only damage leaves such a row.
       } else {
@@ -214,7 +214,7 @@ public final class Retention {
   private byte[] delete(Batch batch, byte[] row, IndexEntry seen) throws RocksDBException {
     Hash id = idOf(row);
     byte[] key = MessageKeys.of(id, seen);
-    StoredMessage held = MessageKeys.hasDirective(seen) ? StoredMessage.find(database, id) : null;
+    IndexedMessage held = MessageKeys.hasDirective(seen) ? IndexedMessage.find(database, id) : null;
     if (held != null) {
       DirectiveRows.remove(batch, held.message());
     }

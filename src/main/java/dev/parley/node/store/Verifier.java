@@ -269,7 +269,7 @@ public final class Verifier {
       erasersLeft -= Keys.longAt(value, 0) * weight(key);
       return;
     }
-    StoredMessage held = StoredMessage.find(database, DirectiveRows.idOf(key));
+    IndexedMessage held = IndexedMessage.find(database, DirectiveRows.idOf(key));
     expect(
         held != null
             && DirectiveRows.keysOf(held.message()).stream()

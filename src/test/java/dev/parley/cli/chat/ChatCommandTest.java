@@ -124,7 +124,7 @@ class ChatCommandTest {
     assertThat(as("bob", "search", "koln", "GRUSSE").out()).startsWith(alice).hasLineCount(1);
     JsonObject found = json(as("bob", "search", "köln", "--json"));
     assertThat(found.getString("text")).isEqualTo("Grüße aus Köln");
-    assertThat(as("alice", "search", "köln").out()).isEmpty();
+    assertThat(as("alice", "search", "köln").out()).startsWith(bob).hasLineCount(1);
 
     assertThat(as("bob", "forget").code()).isEqualTo(2);
     assertThat(as("bob", "forget", alice).code()).isZero();

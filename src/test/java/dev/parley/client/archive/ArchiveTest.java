@@ -128,6 +128,9 @@ class ArchiveTest {
         .put("saved", saved.get(0).getJsonObject("json").getLong("saved"));
     JsonArray people = json(2).getJsonArray("people");
     people.add(people.remove(0));
+    // Each text is followed by its changes. A change without a text is left out.
+    dialog.remove(6);
+    dialog.add(3, dialog.remove(1));
     assertThat(saved).containsExactlyInAnyOrderElementsOf(records.subList(0, 9));
     assertThat(SecretFile.isOpenToOthers(file)).isFalse();
   }

@@ -110,6 +110,25 @@ class AccountTest {
   }
 
   @Test
+  void a_damaged_database_is_named_and_costs_no_key_and_no_message_of_the_node()
+      throws IOException {
+    ChatClient before = connect(file);
+    Recipient notes = new Recipient.Peer(before.address());
+    await(before.publishKey());
+    await(before.send(notes, Outgoing.of("note").withConcern(WriteConcern.COMMITTED)));
+    await(before.close());
+    Path database = Files.writeString(home.resolve("bot.json.db"), "garbage ".repeat(1_000));
+
+    assertThatThrownBy(() -> await(connect(file).send(notes, "lost")))
+        .hasMessageContaining(database + " is damaged. Move it away");
+    Files.delete(database);
+
+    assertThat(await(connect(file).messages(notes, MessageFilter.latest(9))).page().messages())
+        .extracting(ChatMessage::text)
+        .containsExactly("note");
+  }
+
+  @Test
   void a_newer_copy_brings_replaced_keys_to_a_device_that_has_the_old_ones() throws IOException {
     OwnKeys keys = connect(file).encrypted().keys();
     await(keys.publish());

@@ -90,7 +90,7 @@ class BackfillTest {
   }
 
   @Test
-  void the_newest_come_first_and_the_next_program_resumes() {
+  void the_newest_come_first_and_the_next_program_gets_the_rest() {
     IntStream.rangeClosed(1, 5).forEach(i -> ben.says(ada.dialog, "boat " + i));
 
     FetchProgress first = fetchPages(1);
@@ -98,8 +98,8 @@ class BackfillTest {
     assertThat(ada.storage.coverage().progress()).isEqualTo(first);
     assertThat(ada.finds("boat")).containsExactly("boat 5", "boat 4");
 
-    assertThat(fetchPages(1).reached()).isBefore(first.reached());
-    assertThat(ada.finds("boat")).hasSize(4);
+    assertThat(fetchAll().isComplete()).isTrue();
+    assertThat(ada.finds("boat")).hasSize(5);
   }
 
   @Test

@@ -29,7 +29,11 @@ class ChatFeedTest {
       Recipient crew = alice.createsGroup(bob);
 
       alice.says(crew, "needs the key");
-      Message text = alice.reads(crew).get(0).read().record();
+      Message text =
+          await(alice.chat.encrypted().messages(crew, MessageFilter.latest(1)))
+              .messages()
+              .get(0)
+              .record();
       Message grant =
           await(
                   bob.chat

@@ -145,7 +145,11 @@ final class Chatters implements AutoCloseable {
     final ChatEvent ready;
 
     Events(ChatClient client) throws InterruptedException {
-      client.events().handler(events::add);
+      this(client, null);
+    }
+
+    Events(ChatClient client, String after) throws InterruptedException {
+      client.events(after).handler(events::add);
       ready = next();
     }
 
@@ -153,8 +157,13 @@ final class Chatters implements AutoCloseable {
       return Wait.next(events);
     }
 
+    <T extends ChatEvent> T next(Class<T> type) throws InterruptedException {
+      ChatEvent event = next();
+      return type.isInstance(event) ? type.cast(event) : next(type);
+    }
+
     ChatMessage nextMessage() throws InterruptedException {
-      return next() instanceof ChatEvent.Received received ? received.message() : nextMessage();
+      return next(ChatEvent.Received.class).message();
     }
   }
 

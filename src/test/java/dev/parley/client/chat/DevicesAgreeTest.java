@@ -184,7 +184,7 @@ class DevicesAgreeTest {
     List<Address> listed = new ArrayList<>();
     String after = null;
     do {
-      ConversationPage page = await(phone.conversations(InboxFilter.ACCEPTED, 1, after)).page();
+      ConversationPage page = await(phone.conversations(InboxFilter.ACCEPTED, 77, after)).page();
       page.conversations().forEach(row -> listed.add(row.peer()));
       after = page.next();
     } while (after != null);

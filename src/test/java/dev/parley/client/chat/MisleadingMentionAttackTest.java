@@ -9,6 +9,7 @@ import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.nio.file.Path;
@@ -113,6 +114,8 @@ class MisleadingMentionAttackTest {
   }
 
   private String storedPreview() {
-    return bob.chat.reader().view().row(bob.storage.chats().get(mallory.dialog)).last().text();
+    Content said =
+        bob.chat.reader().view().row(bob.storage.chats().get(mallory.dialog)).last().content();
+    return Markdown.withLabels(said.text(), said.markup(), mention -> "@" + mention.user());
   }
 }

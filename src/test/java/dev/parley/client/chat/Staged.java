@@ -68,7 +68,8 @@ public final class Staged {
   }
 
   private ChatMessage add(Chat chat, Address author, Quote quote, String text) {
-    return add(chat, author, quote, Content.Text.of(text));
+    return add(
+        chat, author, quote, Content.Text.of(text).withReplyTo(quote == null ? null : quote.id()));
   }
 
   /** Somebody sends a text with any items, or a timer. */

@@ -26,12 +26,9 @@ public final class TestStorage {
     return ChatStorage.beside(keyFile, key, keys -> keys);
   }
 
-  /**
-   * The decrypted content of all messages and documents, in lower case and without the name of the
-   * field "secret".
-   */
+  /** The decrypted content of all messages and documents but the user's keys, in lower case. */
   public static String dump(ChatStorage storage) {
-    Database database = storage.database;
+    DeviceDatabase database = storage.database;
     List<String> rows = new ArrayList<>();
     rows.addAll(
         database.query(
@@ -40,7 +37,8 @@ public final class TestStorage {
                 new String(
                     database.cipher.open(row.getLong(1) ^ row.getLong(2), row.getBytes(3)),
                     StandardCharsets.UTF_8)));
-    return String.join("\n", rows).replace("\"secret\":", "").toLowerCase(Locale.ROOT);
+    rows.removeIf(row -> row.startsWith("{\"secret\""));
+    return String.join("\n", rows).toLowerCase(Locale.ROOT);
   }
 
   /** Lets no row be added that needs another page, as on a full disk. */

@@ -28,7 +28,7 @@ final class Downloads {
   private static final int MAX_WANTED = 64;
 
   private final LocalFiles files;
-  private final Inventory inventory;
+  private final FileInventory inventory;
   private final Map<FileRef, Download> running = new HashMap<>();
   private final Set<TransferRequest.Get> wanted =
       Collections.newSetFromMap(new BoundedMap<>(MAX_WANTED));
@@ -36,7 +36,7 @@ final class Downloads {
   private long fetchedBytes;
   private boolean diskLow;
 
-  Downloads(LocalFiles files, Inventory inventory) {
+  Downloads(LocalFiles files, FileInventory inventory) {
     this.files = files;
     this.inventory = inventory;
   }

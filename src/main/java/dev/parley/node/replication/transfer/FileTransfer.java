@@ -35,7 +35,7 @@ public final class FileTransfer implements PeerListener {
   private final BooleanSupplier isCatchingUp;
   private final FileServer server;
   private final MissingFiles missing;
-  private final Inventory inventory;
+  private final FileInventory inventory;
   private final Downloads downloads;
   private final PeerRules rules;
   private final Map<PeerId, Source> sources = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ public final class FileTransfer implements PeerListener {
     server = new FileServer(host, files);
     missing = new MissingFiles(loop, tracked);
     inventory =
-        new Inventory(loop, files, missing, () -> sources.values().forEach(Source::askForAll));
+        new FileInventory(loop, files, missing, () -> sources.values().forEach(Source::askForAll));
     downloads = new Downloads(files, inventory);
     rules = new PeerRules(loop, limit);
     host.addListener(this);

@@ -16,7 +16,7 @@ final class Questions {
   /** More due files are left to a sweep. */
   private static final int MAX_DUE = 1_024;
 
-  private final Inventory inventory;
+  private final FileInventory inventory;
   private final Map<FileRef, LiveFile> urgent = new LinkedHashMap<>();
   private final Map<FileRef, LiveFile> due = new LinkedHashMap<>();
   private boolean sweepDue = true;
@@ -25,7 +25,7 @@ final class Questions {
   /** Where the running sweep continues; null if none runs. */
   private FileRef position;
 
-  Questions(Inventory inventory) {
+  Questions(FileInventory inventory) {
     this.inventory = inventory;
   }
 

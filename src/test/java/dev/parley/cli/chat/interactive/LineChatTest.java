@@ -312,8 +312,8 @@ class LineChatTest {
     keyboard.println("/to " + SigningKey.random().address() + "\nhello?\n/quit");
 
     assertThat(await(conversation)).isOne();
-    sees("!! 1 message was not sent.");
-    chat(true);
+    sees("!! 1 message was not sent. The next `parley chat` tries again.");
+    conversation = CompletableFuture.completedFuture(0);
   }
 
   @Test

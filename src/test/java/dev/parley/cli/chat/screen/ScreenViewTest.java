@@ -8,6 +8,7 @@ import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.Staged;
 import dev.parley.client.store.FetchProgress;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import java.time.Instant;
 import java.util.List;
@@ -102,7 +103,7 @@ class ScreenViewTest {
     ChatMessage question = stage.answers(ada, "tea?");
 
     stage.replies(ada, new Quote(question.id(), question.author(), "tea?"), "yes");
-    stage.replies(ada, new Quote(question.id(), null, ""), "no");
+    stage.replies(ada, new Quote(Hash.of(new byte[Hash.LENGTH]), null, ""), "no");
 
     assertThat(drawn.lines(59, 12))
         .containsSequence(

@@ -16,10 +16,10 @@ import java.util.List;
 import org.rocksdb.RocksDBException;
 
 /** A message in the store, with its entry in the index by id. */
-record StoredMessage(Message message, IndexEntry seen) {
+record IndexedMessage(Message message, IndexEntry seen) {
 
   /** The message with this id; null if there is none, or if its table is damaged. */
-  static StoredMessage find(Database database, Hash id) {
+  static IndexedMessage find(Database database, Hash id) {
     byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(id.view())).get(0);
     if (entry == null) {
       return null;
@@ -27,7 +27,7 @@ record StoredMessage(Message message, IndexEntry seen) {
     IndexEntry seen = IndexEntry.of(entry);
     byte[] key = MessageKeys.of(id, seen);
     byte[] value = database.getReadable(Column.MESSAGES, List.of(key)).get(0);
-    return value == null ? null : new StoredMessage(MessageValue.read(key, value), seen);
+    return value == null ? null : new IndexedMessage(MessageValue.read(key, value), seen);
   }
 
   /** Deletes the message with all its rows. It may write the batch first. */

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /** Brings records into a device's store, and back to a node that has lost them. Thread-safe. */
-public final class Sync {
+public final class DeviceSync {
 
   private static final int MAX_CHATS = 16_384;
   private static final Backoff HAND_BACK_PAUSES = new Backoff(2_000, 600_000);
@@ -72,7 +72,7 @@ public final class Sync {
   private final AtomicBoolean isCheckPlanned = new AtomicBoolean();
   private volatile boolean hasRefused;
 
-  public Sync(EncryptedClient client, ChatStorage storage) {
+  public DeviceSync(EncryptedClient client, ChatStorage storage) {
     this.client = client;
     this.storage = storage;
     this.plain = client.plain();
@@ -240,9 +240,9 @@ public final class Sync {
 
   /** Stores a message that a node has just confirmed. */
   public void sent(Recipient chat, Message message) {
-    ingest.take(
+    ingest.takeOpened(
         chat,
-        List.of(message),
+        List.of(client.openOwn(message)),
         stored -> {
           stored.isAccepted = true;
           stored.addFirst(message.hlc());
@@ -359,7 +359,7 @@ public final class Sync {
               if (plan == plans.get()
                   && !Boolean.TRUE.equals(result.result())
                   && !(result.cause() instanceof ClosedException)) {
-                LoggerFactory.getLogger(Sync.class)
+                LoggerFactory.getLogger(DeviceSync.class)
                     .debug("The node still lacks records", result.cause());
                 planHandBack(
                     HAND_BACK_PAUSES.jittered(failures, SharedRandom.INSTANCE), failures + 1);

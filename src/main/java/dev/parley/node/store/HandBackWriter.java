@@ -34,7 +34,7 @@ import org.rocksdb.RocksDBException;
  * Applies the ops and messages that a device hands back in one request. Each is checked like a
  * client's record, and then stored like a peer's. The messages must be the caller's own.
  */
-final class HandBack {
+final class HandBackWriter {
 
   /** How long after its signed time a message is taken back. */
   static final long MAX_AGE_MS = 30 * Hlc.DAY_MS;
@@ -50,7 +50,7 @@ final class HandBack {
   private final Predicate<SignedRecord> fits;
   private final Map<Hash, Outcome> outcomes = new HashMap<>();
 
-  HandBack(
+  HandBackWriter(
       RecordWrites writes,
       Database database,
       Batch batch,

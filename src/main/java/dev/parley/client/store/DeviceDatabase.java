@@ -32,7 +32,7 @@ import org.sqlite.SQLiteErrorCode;
  * keep copies of erased rows. A crash or a full disk undoes the running transaction, and nothing
  * else.
  */
-final class Database {
+final class DeviceDatabase {
 
   private static final int FORMAT = 1;
   private static final int BUSY_TIMEOUT_MS = 60_000;
@@ -93,7 +93,7 @@ final class Database {
   private Cleaner.Cleanable closer;
   private boolean isInTransaction;
 
-  Database(Path file, RowCipher cipher) {
+  DeviceDatabase(Path file, RowCipher cipher) {
     this.file = file;
     this.cipher = cipher;
   }

@@ -7,7 +7,7 @@ import dev.parley.protocol.Hlc;
 import java.time.Duration;
 
 /** How long the node keeps messages, and so grants and key requests. Thread-safe. */
-final class Retention {
+final class NodeRetention {
 
   private static final long FRESH_MS = Duration.ofHours(6).toMillis();
 
@@ -18,7 +18,7 @@ final class Retention {
 
   private volatile long askedMs;
 
-  Retention(ParleyClient client) {
+  NodeRetention(ParleyClient client) {
     this.client = client;
   }
 

@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * Finds what the node lacks, by comparing its live files with its disk. Incomplete files for which
  * {@link MissingFiles} has no room are only counted, and paged from the store when they are needed.
  */
-final class Inventory {
+final class FileInventory {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Inventory.class);
+  private static final Logger LOG = LoggerFactory.getLogger(FileInventory.class);
 
   /** With more changes waiting, a scan of all files finds them. */
   private static final int MAX_CHANGES = 4_096;
@@ -60,7 +60,7 @@ final class Inventory {
   /**
    * @param askForUntracked asks all peers for all that {@link #page} returns
    */
-  Inventory(Loop loop, LocalFiles files, MissingFiles tracked, Runnable askForUntracked) {
+  FileInventory(Loop loop, LocalFiles files, MissingFiles tracked, Runnable askForUntracked) {
     this.loop = loop;
     this.files = files;
     this.tracked = tracked;

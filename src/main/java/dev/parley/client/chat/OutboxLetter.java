@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /** A text or a change that waits in the outbox. */
-final class Letter extends ChatWriter.Attempts {
+final class OutboxLetter extends ChatWriter.Attempts {
 
   /** Later messages wait for files of up to this many bytes, and so keep their order. */
   private static final long SMALL_FILES_BYTES = 2_000_000;
@@ -48,7 +48,7 @@ final class Letter extends ChatWriter.Attempts {
 
   private final OutboxStore store;
 
-  Letter(
+  OutboxLetter(
       OutboxStore store, Hash id, Recipient chat, long writtenMs, Outgoing text, Content content) {
     this.store = store;
     this.id = id;
