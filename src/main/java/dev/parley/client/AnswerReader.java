@@ -199,6 +199,15 @@ public final class AnswerReader {
     return receipt(results.get(0), "op_id", sent.get(0));
   }
 
+  /** The ops of an answer that {@link #opReceipt} has checked, as far as it has their stamps. */
+  static List<MemberOp> stamped(JsonObject json, List<MemberOp> sent) {
+    List<JsonObject> results = objects(json, "results");
+    return IntStream.range(0, sent.size())
+        .mapToObj(i -> sent.get(i).stamped(receipt(results.get(i), "op_id", sent.get(i)).hlc()))
+        .filter(op -> op.hlc() != 0)
+        .toList();
+  }
+
   /** Throws an {@link ApiException} for the first op of a batch that the node rejected. */
   public static void requireAccepted(JsonObject json) {
     for (JsonObject result : objects(json, "results")) {

@@ -120,15 +120,15 @@ public final class GroupClient {
     }
   }
 
-  /** The ops that a device keeps, so that no node can take back a removal. */
+  /** The ops that a device keeps, so that no node can take back a removal or lose a change. */
   @Internal
   public interface OpStore {
 
     /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
     Future<History> read(Hash chat);
 
-    /** Keeps an op of the user. Its ancestors have been read. */
-    Future<Void> keep(MemberOp op);
+    /** Keeps ops of the user in one group, unless the device lacks the op that created it. */
+    Future<Void> keep(List<MemberOp> ops);
 
     /** Is told that the user has added somebody, or has joined. It never fails. */
     Future<Void> added(Hash chat, Address user);

@@ -69,7 +69,7 @@ public final class ParleyClient {
   private final Procedures procedures;
   private final Consumer<Message> onStored;
 
-  private ParleyClient(@Nullable Vertx vertx, SignedRequests requests) {
+  ParleyClient(@Nullable Vertx vertx, SignedRequests requests) {
     this(vertx, new Procedures(vertx), requests, null, new JoinBudget(), stored -> {});
   }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs procedures: code that reads from top to bottom, and waits for the node and the disk. They
@@ -36,7 +37,9 @@ public final class Procedures {
     void run() throws Exception;
   }
 
-  private static final class Worker extends Thread {
+  private final class Worker extends Thread {
+    final AtomicInteger busy = Procedures.this.busy;
+
     Worker(Runnable work) {
       super(work, "parley-client");
       setDaemon(true);
@@ -45,6 +48,9 @@ public final class Procedures {
 
   /** Null for a blocking client. */
   private final Vertx vertx;
+
+  /** The procedures that have not ended, and do not {@link #await} anything. */
+  private final AtomicInteger busy = new AtomicInteger();
 
   private final ThreadPoolExecutor calls =
       new ThreadPoolExecutor(
@@ -94,19 +100,37 @@ public final class Procedures {
 
   /** Waits for a result, or throws the failure as it is. Only a procedure may call it. */
   public static <T> T await(Future<T> answer) {
-    CountDownLatch done = new CountDownLatch(1);
-    answer.onComplete(result -> done.countDown());
-    try {
-      if (!answer.isComplete()) {
-        done.await();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClosedException(e);
+    if (!answer.isComplete()) {
+      sleepUntil(answer);
     }
     return answer.succeeded()
         ? answer.result()
         : Procedures.<T, RuntimeException>rethrow(answer.cause());
+  }
+
+  private static void sleepUntil(Future<?> answer) {
+    AtomicInteger busy =
+        Thread.currentThread() instanceof Worker worker ? worker.busy : new AtomicInteger();
+    CountDownLatch done = new CountDownLatch(1);
+    answer.onComplete(
+        result -> {
+          busy.incrementAndGet();
+          done.countDown();
+        });
+    busy.decrementAndGet();
+    try {
+      done.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClosedException(e);
+    }
+  }
+
+  /**
+   * Whether all procedures wait for something, or have ended. Only then may a simulation skip time.
+   */
+  boolean isIdle() {
+    return busy.get() == 0;
   }
 
   @SuppressWarnings("unchecked")
@@ -134,7 +158,8 @@ public final class Procedures {
       return runHere(procedure);
     }
     try {
-      Call<T> call = new Call<>(vertx.getOrCreateContext(), procedure, Promise.promise());
+      Call<T> call = new Call<>(vertx.getOrCreateContext(), procedure, Promise.promise(), busy);
+      busy.incrementAndGet();
       threads.execute(call);
       return call.result.future();
     } catch (RejectedExecutionException e) {
@@ -143,12 +168,14 @@ public final class Procedures {
   }
 
   /** A procedure whose result goes to the context of its caller. */
-  private record Call<T>(Context caller, Callable<T> procedure, Promise<T> result)
+  private record Call<T>(
+      Context caller, Callable<T> procedure, Promise<T> result, AtomicInteger busy)
       implements Runnable {
 
     @Override
     public void run() {
       finish(runHere(procedure));
+      busy.decrementAndGet();
     }
 
     void finish(Future<T> outcome) {

@@ -31,7 +31,7 @@ public final class BackgroundFetch {
   private Set<Recipient> known = Set.of();
 
   private long dueMs;
-  private boolean isRunning;
+  boolean isRunning;
   private volatile boolean isOn;
 
   /**
@@ -80,7 +80,7 @@ public final class BackgroundFetch {
             .filter(chat -> !chat.isRequest())
             .map(Chat::recipient)
             .collect(Collectors.toSet());
-    if (plain().nowMs() >= dueMs || !known.containsAll(accepted)) {
+    if (plain().nowMs() >= dueMs || model.mayLackMessages || !known.containsAll(accepted)) {
       known = accepted;
       run();
     }
@@ -88,6 +88,7 @@ public final class BackgroundFetch {
 
   private void run() {
     isRunning = true;
+    model.mayLackMessages = false;
     failure = null;
     dueMs = plain().nowMs() + REPEAT_MS;
     model.use(

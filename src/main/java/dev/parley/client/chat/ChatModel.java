@@ -105,10 +105,15 @@ public final class ChatModel {
   final Names names;
   final ChatList chats;
   final Loader loader;
+  final RowUpdates rows = new RowUpdates(this);
   final RequestCheck requests;
   final Outbox outbox;
 
   final Typists typists;
+
+  /** Whether an op may have made earlier messages visible since {@link BackgroundFetch} began. */
+  boolean mayLackMessages;
+
   Connection connection = Connection.CONNECTING;
 
   /** For each other node, the time up to which it is known to have the same messages. */

@@ -13,6 +13,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
@@ -21,6 +22,8 @@ import java.util.Optional;
 
 /** Applies live events to the model, one at a time. */
 final class LiveFeed {
+
+  private static final long LATE_MS = 10_000;
 
   private final ChatModel model;
   private final Loader loader;
@@ -130,6 +133,7 @@ final class LiveFeed {
     boolean isKnown = model.chats.find(arrived.chat()).isPresent();
     Chat chat = model.chats.with(arrived.chat());
     chat.arrived(arrived);
+    model.rows.update(chat);
     if (arrived.isLate() || chat.entries.stream().anyMatch(ChatMessage::missingBefore)) {
       // It may be what other messages have missed or quote.
       loader.reload(chat);
@@ -145,12 +149,9 @@ final class LiveFeed {
     }
     if (arrived.own()) {
       chat.accepted = true;
-      chat.unread = 0;
     } else if (chat == model.chats.open() && model.listener.isReading(chat)) {
       loader.markAllRead(chat);
     } else if (arrived.hlc() >= chat.joined) {
-      // The list may have counted it already.
-      chat.unread += arrived.hlc() > chat.listedHlc || arrived.isLate() || chat.unread == 0 ? 1 : 0;
       model.requests.announce(chat);
       if (arrived.mentionsUser() && !chat.isRequest()) {
         model.listener.mentioned(chat);
@@ -165,9 +166,7 @@ final class LiveFeed {
         model.requests.checkAll();
       }
       chat.readUpTo = Math.max(chat.readUpTo, read.position());
-      if (chat.loaded && chat.newestReceived(model.self) <= read.position()) {
-        chat.unread = 0;
-      }
+      model.rows.update(chat);
     } else if (chat.recipient instanceof Recipient.Peer) {
       chat.peerRead = new ReadPosition(read.position(), read.timeMs());
     }
@@ -186,6 +185,7 @@ final class LiveFeed {
       known.ifPresent(this::left);
     } else {
       Chat chat = model.chats.with(group);
+      model.mayLackMessages |= mayRevealMessages(change.op());
       if (known.isEmpty()) {
         chat.accepted = change.op().author().equals(model.self);
         loader.refresh();
@@ -203,7 +203,14 @@ final class LiveFeed {
     }
   }
 
+  /** No event has brought what was written while the node lacked the user's add, or a late op. */
+  private boolean mayRevealMessages(MemberOp op) {
+    return op.target().equals(model.self)
+        || model.client.reader().nowMs() - Hlc.physicalMs(op.hlc()) > LATE_MS;
+  }
+
   private void left(Chat chat) {
+    model.rows.update(chat);
     if (chat == model.chats.open()) {
       model.listener.removed(chat);
     } else {

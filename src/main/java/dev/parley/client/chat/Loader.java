@@ -115,6 +115,7 @@ final class Loader {
       return;
     }
     isListing = true;
+    model.rows.listingBegins();
     // The user's own name is never shown, but somebody else may imitate it.
     learnNames(List.of(model.self));
     model.use(
@@ -140,6 +141,7 @@ final class Loader {
 
   private void listed() {
     isListing = false;
+    model.rows.listingEnds();
     if (listsAgain) {
       refresh();
     }
@@ -292,8 +294,12 @@ final class Loader {
         });
   }
 
-  /** Reads the loaded messages of a chat again, since the store has changed. It asks no node. */
+  /**
+   * Reads the row and the loaded messages of a chat again, since the store has changed. It asks no
+   * node.
+   */
   void reload(Chat chat) {
+    model.rows.update(chat);
     chat.isStale = chat.arrivedMeanwhile != null;
     Position start = chat.loaded && chat.earlier == null ? Position.START : chat.start();
     if (chat.isStale || start == null) {
@@ -354,7 +360,7 @@ final class Loader {
         Math.max(before, received <= before && chat.unread > 0 ? chat.newest() : received);
     chat.unread = 0;
     if (marksRead && model.chats.settings().readReceipts() && chat.readUpTo > before) {
-      model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> {});
+      model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> model.rows.update(chat));
     } else if (marksRead && chat.entries.stream().anyMatch(ChatMessage::isLate)) {
       model.use(
           client
@@ -362,7 +368,7 @@ final class Loader {
               .plain()
               .procedures()
               .run(() -> client.storage().history().markSeen(chat.recipient.chat(model.self))),
-          seen -> {});
+          seen -> model.rows.update(chat));
     }
   }
 

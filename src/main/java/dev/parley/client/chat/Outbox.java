@@ -92,6 +92,11 @@ final class Outbox {
     return done;
   }
 
+  /** Completes when the store has all letters that were added so far. */
+  Future<?> stored() {
+    return stored;
+  }
+
   int size() {
     return letters.size();
   }
@@ -234,6 +239,8 @@ final class Outbox {
       model.listener.failed(failure);
     } else if (failure instanceof ApiException && letter.isJoinLost) {
       wait(letter, "waits until the node knows that you are a member");
+    } else if (ApiException.hasCode(failure, "stale_timestamp")) {
+      wait(letter, "waits until this machine's clock is right");
     } else if (Retries.isTemporary(failure) || ApiException.hasCode(failure, "moved_on")) {
       wait(letter, "the node is busy");
     } else {
@@ -263,6 +270,8 @@ final class Outbox {
 
   private void tellRefused(OutboxLetter letter, Throwable failure) {
     Chat chat = model.chats.with(letter.chat);
+    // The reason may be that the user is no longer in the group.
+    model.rows.update(chat);
     if (letter.text == null) {
       model.listener.refusedChange(chat, letter.content, failure);
     } else {

@@ -459,6 +459,12 @@ public final class EncryptedClient {
     return groups.known(chat).ops();
   }
 
+  /** Keeps a verified op of a group whose earlier ops the device has. It blocks. */
+  @Internal
+  public void keepGroupOp(MemberOp op) {
+    groups.add(List.of(op));
+  }
+
   /** Where the node's list of these ops ended; empty if none was read. It blocks on the disk. */
   public String knownOpsCursor(Hash chat) {
     return groups.known(chat).cursor();

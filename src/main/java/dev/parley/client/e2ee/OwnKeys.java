@@ -100,7 +100,8 @@ public final class OwnKeys {
 
   /**
    * Asks the node for the user's identity. Publishes the public key if the identity has none, and
-   * again if the node has an older identity; never replaces a key that was made elsewhere.
+   * again if the node has an older identity, or a private node has none; never replaces a key that
+   * was made elsewhere.
    */
   public Future<KeyStatus> check() {
     return client.procedures().call(this::askNode);
@@ -133,7 +134,11 @@ public final class OwnKeys {
       return new KeyStatus.Unknown();
     }
     DeviceState state = device.state();
-    return state.own().keyDigest() == null ? publishIfDue(state) : new KeyStatus.Unpublished(true);
+    if (state.own().keyDigest() == null) {
+      return publishIfDue(state);
+    }
+    // A node may hide a newer key. But a private one loses identities by a purge or a restore.
+    return await(client.node()).isPrivate() ? publishAgain(state) : new KeyStatus.Unpublished(true);
   }
 
   private DeviceState note(Identity identity) {

@@ -10,6 +10,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
@@ -57,14 +58,18 @@ final class VerifiedGroups {
     }
 
     @Override
-    public Future<Void> keep(MemberOp op) {
-      return client.procedures().start(() -> add(op));
+    public Future<Void> keep(List<MemberOp> ops) {
+      return client.procedures().start(() -> add(ops));
     }
   }
 
-  private void add(MemberOp op) {
-    History old = known(op.chat());
-    resolve(op.chat(), old, old.with(List.of(op)), 0);
+  /** Keeps verified ops of one group, unless the device lacks the op that created it. */
+  synchronized void add(List<MemberOp> ops) {
+    Hash chat = ops.get(0).chat();
+    History old = known(chat);
+    if (!old.ops().isEmpty() || ops.get(0).type() == OpType.CREATE) {
+      resolve(chat, old, old.with(ops), 0);
+    }
   }
 
   /** The client whose changes of groups use this cache. */
@@ -126,7 +131,7 @@ final class VerifiedGroups {
     return group;
   }
 
-  private VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
+  private synchronized VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
     Entry before = memory.get(chat);
     // An op that was kept during the download stays, since a node can delay its answer.
     List<MemberOp> kept = before == null ? List.of() : before.group.history().ops();

@@ -18,6 +18,7 @@ import dev.parley.crypto.JoinLink.Form;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
@@ -103,7 +104,7 @@ final class Joining {
       throw new LinkRefusedException(wrong, preview.inviter());
     }
     long joined = post(preview, role);
-    if (preview.group() != null && joined != 0) {
+    if (preview.group() != null) {
       accept(preview.group().chat(), joined);
     }
     return preview;
@@ -154,9 +155,23 @@ final class Joining {
 
   /** A read position accepts the group, so that it is no message request. */
   private void accept(Hash group, long joined) {
-    // The user is in, whatever happens to this request.
-    await(client.markRead(new Recipient.Group(group), joined).otherwiseEmpty());
+    // An earlier attempt may have lost its answer, and left the group a request.
+    long since = joined != 0 ? joined : joinedEarlier(group);
+    if (since != 0) {
+      // The user is in, whatever happens to this request.
+      await(client.markRead(new Recipient.Group(group), since).otherwiseEmpty());
+    }
     await(client.groups().added(group, client.address()));
+  }
+
+  /** The stamp of the user's join; 0 if the node does not tell it. */
+  private long joinedEarlier(Hash group) {
+    return await(
+        client
+            .groups()
+            .ops(group)
+            .map(ops -> GroupState.of(ops).membership(client.address()).since())
+            .otherwise(0L));
   }
 
   private RuntimeException explained(ApiException refusal) {

@@ -31,9 +31,9 @@ public final class LinkClient {
   private final LinkMaker maker;
   private final LinkRevoker revoker;
 
-  private final BiConsumer<Hash, JoinLink> onJoin;
+  private final BiConsumer<LinkPreview.Destination, JoinLink> onJoin;
 
-  private LinkClient(ParleyClient client, BiConsumer<Hash, JoinLink> onJoin) {
+  private LinkClient(ParleyClient client, BiConsumer<LinkPreview.Destination, JoinLink> onJoin) {
     this.onJoin = onJoin;
     this.client = client;
     this.procedures = client.procedures();
@@ -51,7 +51,7 @@ public final class LinkClient {
    * A client that tells a listener of each group or network that the user joins. The listener may
    * block.
    */
-  public LinkClient reportingJoins(BiConsumer<Hash, JoinLink> listener) {
+  public LinkClient reportingJoins(BiConsumer<LinkPreview.Destination, JoinLink> listener) {
     return new LinkClient(client, listener);
   }
 
@@ -73,7 +73,7 @@ public final class LinkClient {
           LinkPreview joined = new Joining(client, link).join(Role.MEMBER);
           Stream.of(joined.network(), joined.group())
               .filter(Objects::nonNull)
-              .forEach(to -> onJoin.accept(to.chat(), link));
+              .forEach(to -> onJoin.accept(to, link));
           return joined;
         });
   }
@@ -108,6 +108,11 @@ public final class LinkClient {
    */
   public Future<NewLink> forGroup(Hash group, LinkOptions options) {
     return procedures.call(() -> maker.forGroup(group, options));
+  }
+
+  /** Makes a link into the private network alone. It is for admins. */
+  public Future<NewLink> forNetwork(LinkOptions options) {
+    return procedures.call(() -> maker.forNetwork(options, Terms.NONE));
   }
 
   /** Makes a link by which another node joins the private network. It is for admins. */

@@ -218,8 +218,14 @@ public final class CatchUp {
         .update(
             chat,
             stored -> {
+              boolean isAtBeginning = isDone() && sinceMs == 0;
+              if (isAtBeginning && stored.completeTo < from.hlc()) {
+                // The node's list now begins after what the device had, so no pass can close the
+                // gap.
+                stored.completeTo = 0;
+              }
               stored.addComplete(from.hlc(), Math.max(1, newestListed));
-              stored.hasBeginning |= isDone() && sinceMs == 0;
+              stored.hasBeginning |= isAtBeginning;
             });
     if (sync.storage.chats().get(chat).completeTo >= newestListed) {
       sync.markCurrent(chat, connection);

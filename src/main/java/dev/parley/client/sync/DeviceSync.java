@@ -6,11 +6,13 @@ import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
+import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.LinkPreview;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.Position;
 import dev.parley.crypto.JoinLink;
@@ -80,7 +82,7 @@ public final class DeviceSync {
     this.api = new ReplicaApi(plain);
     this.ingest = new Ingest(client, storage);
     this.handBack = new HandBack(this);
-    this.lostJoins = new LostJoins(client, storage);
+    this.lostJoins = new LostJoins(client, api, storage);
   }
 
   /** The watcher runs on any thread, when the messages of a chat have changed without an event. */
@@ -184,8 +186,10 @@ public final class DeviceSync {
   public boolean isLostJoin(Recipient chat, ApiException refusal) {
     return refusal.code().equals("not_member") && lostJoins.isLost(chat.chat(self), refusal)
         || refusal.code().equals("not_invited")
-            && client.knownNetwork() != null
-            && lostJoins.isLost(client.knownNetwork(), refusal);
+            && lostJoins
+                .network()
+                .filter(network -> lostJoins.isLost(network, refusal))
+                .isPresent();
   }
 
   /**
@@ -193,7 +197,7 @@ public final class DeviceSync {
    * asking again. If so, it tries her link.
    */
   public boolean mayBeAdmitted(Throwable failure) {
-    Hash network = client.knownNetwork();
+    Hash network = lostJoins.network().orElse(null);
     if (!ApiException.hasCode(failure, "not_invited") || network == null) {
       return false;
     } else if (!lostJoins.isLost(network, (ApiException) failure)) {
@@ -207,8 +211,8 @@ public final class DeviceSync {
   /**
    * Keeps the link by which the user has joined a group or the network, in case a node loses that.
    */
-  public void joined(Hash chat, JoinLink link) {
-    lostJoins.remember(chat, link);
+  public void joined(LinkPreview.Destination to, JoinLink link) {
+    lostJoins.remember(to, link);
   }
 
   private void setRemoved(Recipient group, boolean isRemoved) {
@@ -262,12 +266,11 @@ public final class DeviceSync {
     }
   }
 
-  /**
-   * Notes a change of a group that has come as an event, and fetches the ops of an accepted one.
-   */
+  /** Stores an op that has come as an event. In an accepted group, it fetches the op's past. */
   public void arrived(LiveEvent.GroupChange change) {
     MemberOp op = change.op();
     Recipient group = new Recipient.Group(op.chat());
+    client.keepGroupOp(op);
     if (!change.isOfNetwork()) {
       storage
           .chats()
@@ -282,10 +285,9 @@ public final class DeviceSync {
     boolean isWanted =
         change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;
     if (isWanted
-        && client.knownGroupOps(op.chat()).stream()
-            .noneMatch(known -> known.key().equals(op.key()))) {
-      // The device can hand back only the ops that it has. One that it cannot get holds up no
-      // event.
+        && !new GroupClient.History(client.knownGroupOps(op.chat()), List.of(op.key()), "")
+            .isComplete()) {
+      // The device can hand an op back only with its past. What it cannot get holds up no event.
       await(
           (change.isOfNetwork() ? client.keyChanges() : client.readGroup(op.chat()))
               .otherwiseEmpty());
