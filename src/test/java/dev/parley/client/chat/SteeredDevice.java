@@ -239,7 +239,7 @@ final class SteeredDevice implements ChatModel.Listener {
         return scrollThrough(chat);
       }
       case "join" -> join(JoinLink.parse(command.getString("link")), command.getString("name"));
-      case "expel" -> await(client.network().remove(person));
+      case "expel" -> await(client.network().removeAlone(person));
       case "rename" ->
           changeGroup(chat, client.groups().setTitle(chat, command.getString("title")));
       case "add" -> changeGroup(chat, client.groups().add(chat, person, Role.MEMBER));
