@@ -237,6 +237,11 @@ public final class ChatModel {
     loader.open(chat);
   }
 
+  /** Leaves the open conversation, so that none is open. */
+  public void closeChat() {
+    chats.open(null);
+  }
+
   /** Adds a group that the user has just created to the list. */
   public Chat created(Receipt created, ChatKind kind, String title) {
     Chat chat = chats.with(new Recipient.Group(created.chat()));

@@ -91,7 +91,12 @@ public final class Commands {
   }
 
   void to(String who) {
-    model.open(model.chats.with(recipient(who)));
+    try {
+      model.open(model.chats.with(recipient(who)));
+    } catch (Malformed unknown) {
+      model.leaving();
+      throw unknown;
+    }
   }
 
   void forward(String who) {
@@ -190,6 +195,7 @@ public final class Commands {
     while (!words.isEmpty() && words.getLast().startsWith("0x")) {
       members.put(Address.parse(words.removeLast()), Role.MEMBER);
     }
+    model.leaving();
     String title = String.join(" ", words);
     if (title.isBlank()) {
       throw new Malformed("give it a title");
@@ -288,6 +294,9 @@ public final class Commands {
     }
     if (named.size() > 1) {
       throw new Malformed(named.size() + " have this name; use the address");
+    }
+    if (named.isEmpty() && !ID.matcher(who).matches()) {
+      throw new Malformed("no person and no group is called " + who);
     }
     return named.isEmpty() ? Recipient.parse(who) : named.get(0);
   }

@@ -100,6 +100,18 @@ public abstract class InteractiveModel implements ChatModel.Listener {
     warn(reason);
   }
 
+  /** The user wants to go to another conversation, which may fail. */
+  protected void leaving() {}
+
+  /** What to tell a user who leaves the program; empty if all is sent. */
+  public Optional<String> unsentNotice() {
+    int unsent = core.unsent();
+    String count = unsent == 1 ? "1 message was" : unsent + " messages were";
+    return unsent == 0
+        ? Optional.empty()
+        : Optional.of(count + " not sent. The next `parley chat` tries again.");
+  }
+
   /** Opens a conversation at its end. */
   public void open(Chat chat) {
     core.open(chat);

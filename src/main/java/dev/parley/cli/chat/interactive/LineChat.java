@@ -81,14 +81,10 @@ public final class LineChat {
     } else if (input instanceof Input.Typed typed && commands.run(typed.line().strip())) {
       return Optional.empty();
     }
-    int unsent = model.core.unsent();
-    if (unsent > 0) {
-      model.warn(
-          (unsent == 1 ? "1 message was" : unsent + " messages were")
-              + " not sent. The next `parley chat` tries again.");
-    }
+    Optional<String> unsent = model.unsentNotice();
+    unsent.ifPresent(model::warn);
     return Optional.of(
-        input instanceof Input.Interrupted ? LineConsole.INTERRUPTED : unsent > 0 ? 1 : 0);
+        input instanceof Input.Interrupted ? LineConsole.INTERRUPTED : unsent.isPresent() ? 1 : 0);
   }
 
   private void awaitIdle(long ms) throws InterruptedException {

@@ -146,6 +146,12 @@ final class LineModel extends InteractiveModel {
     }
   }
 
+  /** Nothing shows where a line goes, so it must not go to the previous conversation by mistake. */
+  @Override
+  protected void leaving() {
+    core.closeChat();
+  }
+
   @Override
   public void open(Chat chat) {
     opening = chat;

@@ -46,6 +46,7 @@ final class LinkCommands {
 
   /** Joins at the node of the chat, which may not be the one that the link names. */
   void join(String typed) {
+    model.leaving();
     JoinLink link = JoinLink.parse(typed);
     model.core.use(
         client.links().join(link),

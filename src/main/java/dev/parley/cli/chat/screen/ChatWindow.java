@@ -70,18 +70,22 @@ public final class ChatWindow {
     terminal.handle(Signal.WINCH, signal -> thread.execute(this::resize));
     terminal.puts(Capability.enter_ca_mode);
     terminal.writer().write(PASTES_ON);
+    Optional<String> unsent = Optional.empty();
     try {
       thread.execute(this::resize);
       model.fetch.start();
       model.core.start();
       thread.onTick(this::tick);
-      return readKeys();
+      int code = readKeys();
+      unsent = thread.call(model::unsentNotice);
+      return code;
     } finally {
       model.fetch.stop();
       model.core.stop();
       thread.stop();
       terminal.writer().write(PASTES_OFF);
       terminal.puts(Capability.exit_ca_mode);
+      unsent.ifPresent(terminal.writer()::println);
       terminal.flush();
       terminal.setAttributes(before);
     }

@@ -308,6 +308,14 @@ class LineChatTest {
   }
 
   @Test
+  void after_a_mistyped_name_the_next_line_goes_to_nobody() {
+    keyboard.println("/to " + bob.address() + "\n/to Clbu\nfor the club");
+
+    sees("!! no person and no group is called Clbu");
+    sees("!! choose a conversation first");
+  }
+
+  @Test
   void a_script_fails_if_a_message_is_still_waiting_at_its_end() throws IOException {
     keyboard.println("/to " + SigningKey.random().address() + "\nhello?\n/quit");
 
