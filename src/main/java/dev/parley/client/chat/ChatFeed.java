@@ -296,7 +296,7 @@ final class ChatFeed {
 
   private void tell(LiveEvent.NewMessage arrived, List<ChatEvent> events) {
     Message record = arrived.message();
-    if (record.directive().isAddressed()) {
+    if (record.directive().isAddressed() || missed.isOld(record)) {
       return;
     }
     StoreView view = reader.view();

@@ -10,6 +10,7 @@ import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,12 +28,21 @@ final class MissedMessages {
   private final History history;
   private final Runnable wake;
   private final boolean isResumed;
+  private final long createdMs;
 
   /** The stream tells nothing that was written before this time. 0 until its first event. */
   private long sinceMs;
 
   /** The {@link History#lastArrival} when the stream last had all events. */
   private long arrival;
+
+  /** The same when the stream began. */
+  private long firstArrival;
+
+  /**
+   * Whether the events are those after the stream's cursor, which the program may not have handled.
+   */
+  private boolean isReplaying;
 
   /** Counts the resyncs, and those after which the device has caught up. */
   private final AtomicInteger resyncs = new AtomicInteger();
@@ -56,6 +66,7 @@ final class MissedMessages {
     this.history = reader.storage.history();
     this.wake = wake;
     this.isResumed = isResumed;
+    this.createdMs = reader.nowMs();
   }
 
   void note(LiveEvent event) {
@@ -64,7 +75,10 @@ final class MissedMessages {
       long newest = isResumed ? history.newestStamp() : 0;
       sinceMs = newest == 0 ? reader.nowMs() : Math.min(reader.nowMs(), Hlc.physicalMs(newest));
       arrival = history.lastArrival();
+      firstArrival = arrival;
+      isReplaying = isResumed;
     }
+    isReplaying &= !(event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready);
     if (event instanceof LiveEvent.Resync) {
       resyncs.incrementAndGet();
     } else if (event instanceof LiveEvent.Ready && started < resyncs.get()) {
@@ -73,6 +87,13 @@ final class MissedMessages {
     } else if (event instanceof LiveEvent.NewMessage && taken == resyncs.get() && next == null) {
       arrival = history.lastArrival();
     }
+  }
+
+  /** Whether an earlier program has got a message, which now only comes back to a restored node. */
+  boolean isOld(Message message) {
+    return !isReplaying
+        && message.ts() < createdMs
+        && history.had(message.chat(), message.key(), firstArrival);
   }
 
   private void fetchLater(int resync, int failures) {

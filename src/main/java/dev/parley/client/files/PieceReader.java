@@ -133,7 +133,10 @@ final class PieceReader {
 
   private FileException gone() {
     return new FileException(
-        Reason.GONE, "the node does not have " + file.title() + ": it has expired or was deleted");
+        Reason.GONE,
+        "the node does not have "
+            + file.title()
+            + ": it has expired, was deleted, or was lost in a restore");
   }
 
   private FileException damaged() {

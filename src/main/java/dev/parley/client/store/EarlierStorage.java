@@ -34,7 +34,7 @@ final class EarlierStorage {
     keys.update(stored -> stored.isEmpty() ? content : stored);
     LoggerFactory.getLogger(ChatStorage.class)
         .warn(
-            "Your keys were taken from {}. This version keeps all in one database, and does not read the other files beside it. It fetches the messages from the node again.",
+            "Your keys were moved from {} into one database, and your messages are fetched from the node again. This version does not read the other files beside your key file.",
             file);
     return keys;
   }

@@ -254,7 +254,12 @@ public final class History {
 
   /** Whether the device has a message, also an unreadable or erased one. */
   public boolean has(Hash chat, Hash id) {
-    return rows.has(chat, id);
+    return had(chat, id, Long.MAX_VALUE);
+  }
+
+  /** Whether it had the message already at a {@link #lastArrival}. */
+  public boolean had(Hash chat, Hash id, long arrival) {
+    return rows.had(chat, id, arrival);
   }
 
   private StoredMessage anyAttempt(Hash chat, Hash id) {

@@ -44,12 +44,13 @@ final class MessageTable {
     return select("WHERE id = ?", cipher.tag(chat, id)).stream().findFirst().orElse(null);
   }
 
-  /** Whether there is a message with this id, or a repeat of it. */
-  boolean has(Hash chat, Hash id) {
+  /** Whether a message with this id, or a repeat of it, was stored up to a {@link #lastArrival}. */
+  boolean had(Hash chat, Hash id, long arrival) {
     return 1
         == database.number(
-            "SELECT 1 FROM messages WHERE id = ?1 OR first_attempt = ?1 LIMIT 1",
-            cipher.tag(chat, id));
+            "SELECT 1 FROM messages WHERE (id = ?1 OR first_attempt = ?1) AND +arrival <= ?2 LIMIT 1",
+            cipher.tag(chat, id),
+            arrival);
   }
 
   /** The texts that name a first attempt. */

@@ -91,11 +91,11 @@ class ReplicaTest {
     await(bot.close());
     copyWhileStopped("backup", "node");
     ada.says(ben.dialog, "missed");
-    await(ada.chat.fetchAll());
 
     Events after = new Events(ben.start(ben.storage), cursor);
 
     assertThat(after.nextMessage().text()).isEqualTo("missed");
+    await(ada.chat.fetchAll());
     ada.says(ben.dialog, "live");
     assertThat(after.nextMessage().text()).isEqualTo("live");
   }
