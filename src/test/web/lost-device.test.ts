@@ -108,7 +108,10 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
     dora.blocked.value.map(({ name }) => name),
     ['Ada'],
   );
-  await until(() => rowOf(dora, own)?.role === 'admin' && rowOf(dora, other)?.awaitsAdmin, 'her standing in both groups');
+  await until(
+    () => rowOf(dora, own)?.role === 'admin' && rowOf(dora, other)?.awaitsAdmin,
+    'her standing in both groups',
+  );
   const { waiting, created } = await dora.lostDevice.leftToDo();
   assert.deepEqual([waiting.map(({ id }) => id), created.map(({ id }) => id)], [[other], [own]]);
 

@@ -223,7 +223,7 @@ story('a newcomer reads and writes although requests for keys fail', 1, async ({
     await world.settle();
     await deeds.write(ada, club);
     await device.recover();
-    await deeds.write(device, club);
+    await say(device, club);
   }
   assert.equal((await judge(world)).exceptions.size, 0);
 });
