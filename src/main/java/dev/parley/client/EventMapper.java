@@ -23,6 +23,11 @@ public interface EventMapper<T> {
    */
   default void attach(Runnable wake) {}
 
+  /** Whether a failure of {@link #apply} is temporary. */
+  default boolean isTemporary(Throwable failure) {
+    return Retries.isTemporary(failure);
+  }
+
   /** Whether to go on connecting although the nodes refuse the user. */
   default Future<Boolean> mayPass(Throwable refusal) {
     return Future.succeededFuture(false);

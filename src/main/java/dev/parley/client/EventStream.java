@@ -197,7 +197,7 @@ final class EventStream<T> implements ReadStream<T> {
     if (result.succeeded()) {
       cursor = event.cursor();
       results.addAll(result.result());
-    } else if (Retries.isTemporary(result.cause())) {
+    } else if (mapper.isTemporary(result.cause())) {
       retry(event, result.cause());
     } else {
       fail(result.cause());

@@ -90,7 +90,8 @@ final class ChatFormat {
       return Optional.empty();
     }
     String reason = Printable.of(FailureText.of(answer.failure()));
-    return Optional.of(reason + " This is what you have read before.");
+    return Optional.of(
+        reason + (reason.endsWith("?") ? "" : ".") + " This is what you have read before.");
   }
 
   /**

@@ -358,7 +358,8 @@ public final class ChatClient {
    * that, and of each outage. Use {@link #events} to see these too, or to resume after a restart.
    *
    * <p>The stream fails with a {@link MissingKeysException} if the user's keys were made or
-   * replaced on another device, since it could decrypt nothing.
+   * replaced on another device, since it could decrypt nothing. It also fails if the storage is
+   * damaged, and waits while the disk is full.
    */
   public ReadStream<ChatMessage> incoming() {
     return chatStream(

@@ -16,6 +16,7 @@ import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
+import dev.parley.client.store.StorageException;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
@@ -86,7 +87,10 @@ final class ChatFeed {
     this.lastKeyArrival = client.keyArrivals().values().stream().reduce(0L, Math::max);
   }
 
-  /** Throws if the client is closed, or if the same event must be applied again later. */
+  /**
+   * Throws if the client is closed or its storage fails, or if the same event must be applied again
+   * later.
+   */
   List<ChatEvent> apply(LiveEvent event) {
     List<ChatEvent> events;
     try {
@@ -98,7 +102,7 @@ final class ChatFeed {
         givenUp.remove(it.chat());
       }
     } catch (RuntimeException failure) {
-      if (mustRetry(chatOf(event), failure)) {
+      if (failure instanceof StorageException || mustRetry(chatOf(event), failure)) {
         throw failure;
       }
       failures = 0;

@@ -4,6 +4,7 @@ import dev.parley.client.EventMapper;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Procedures;
 import dev.parley.client.Retries;
+import dev.parley.client.store.StorageException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -45,6 +46,11 @@ final class ChatStream<T> implements EventMapper<T> {
           chat.doRegularWork(event);
           return result;
         });
+  }
+
+  @Override
+  public boolean isTemporary(Throwable failure) {
+    return failure instanceof StorageException it ? it.isTemporary() : Retries.isTemporary(failure);
   }
 
   @Override

@@ -66,18 +66,20 @@ public final class SecretCopy implements DeviceStore {
       return;
     }
     if (!copied.equals(device.state().secret())) {
-      // Either may be the newer one. The user's identity decides, now or when it is next fetched.
+      // Either may be the newer one. The node has to say which: the device may be out of date.
       device.update(
           state ->
               state.secret() == null
                   ? state.withSecret(copied, false)
-                  : state.withNext(copied).withOwn(state.own()));
+                  : state.withNext(copied).withOwn(state.own().checked(0)));
     }
   }
 
   private void copy(DeviceState state) {
     Optional<UserSecret> changed = state.presentSecret().filter(secret -> !secret.equals(copied));
-    if (changed.isPresent()) {
+    boolean isUndecided =
+        copied != null && copied.equals(state.next()) && state.own().checkedMs() == 0;
+    if (changed.isPresent() && !isUndecided) {
       byte[] salt = new byte[SALT_BYTES];
       SharedRandom.INSTANCE.nextBytes(salt);
       save.accept(write(changed.get(), key, salt));

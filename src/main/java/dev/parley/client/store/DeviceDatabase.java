@@ -269,8 +269,13 @@ final class DeviceDatabase {
       case SQLITE_FULL ->
           new StorageException(
               "the disk is full, so " + this + " was not changed. Free some space, and try again",
-              cause);
-      case SQLITE_BUSY -> new StorageException("another program keeps " + this + " locked", cause);
+              cause,
+              true);
+      case SQLITE_BUSY ->
+          new StorageException("another program keeps " + this + " locked", cause, true);
+      case SQLITE_READONLY ->
+          new StorageException(
+              "cannot write to " + this + ": it is read-only, or was moved while in use", cause);
       default -> new StorageException("cannot use " + this + ": " + cause.getMessage(), cause);
     };
   }

@@ -189,7 +189,7 @@ public final class History {
 
   /** Erases the messages whose timer has run out, and whatever else needs no word from a node. */
   public void eraseExpired(Address self, long nowMs) {
-    rows.repair();
+
     signed.removeExpired(nowMs);
     eraseDue(row -> !awaitsAdmins(row, nowMs), ChatFacts.ofGroup(self, null, user -> false), nowMs);
   }

@@ -8,9 +8,8 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.LoggerFactory;
 
 /** The rows of messages, and the queries that find them. {@link History} knows what they mean. */
@@ -29,9 +28,6 @@ final class MessageTable {
   private final DeviceDatabase database;
   private final RowCipher cipher;
   private final Inventory inventory;
-
-  /** The damaged rows that queries have met. */
-  private final Queue<Runnable> repairs = new ConcurrentLinkedQueue<>();
 
   MessageTable(DeviceDatabase database, Inventory inventory) {
     this.database = database;
@@ -244,40 +240,42 @@ final class MessageTable {
             EVICTED_AT_ONCE);
   }
 
-  /**
-   * Deletes the damaged rows that queries have met, so that the next comparison fetches them again.
-   */
-  void repair() {
-    for (Runnable repair = repairs.poll(); repair != null; repair = repairs.poll()) {
-      database.change(repair);
-    }
-  }
-
   private long tag(StoredMessage message) {
     return cipher.tag(message.chat(), message.id());
   }
 
   private List<StoredMessage> select(String condition, Object... values) {
-    return database.query(SELECT + condition, this::open, values);
+    List<Runnable> repairs = new ArrayList<>();
+    List<StoredMessage> found =
+        database.query(SELECT + condition, row -> open(row, repairs), values);
+    try {
+      repairs.forEach(database::change);
+    } catch (StorageException e) {
+      // The next query tries again.
+    }
+    return found;
   }
 
-  /** One damaged row must not keep the user from reading the others. */
-  private StoredMessage open(ResultSet row) throws SQLException {
+  /** A damaged row must not keep the user from reading the others. */
+  private StoredMessage open(ResultSet row, List<Runnable> repairs) throws SQLException {
     long chat = row.getLong(1);
     long id = row.getLong(2);
     try {
       return StoredMessage.decode(cipher.open(id ^ chat, row.getBytes(5)));
     } catch (Malformed e) {
       Position position = Position.ofColumns(row.getLong(3), row.getLong(4));
-      repairs.add(
-          () -> {
-            if (database.update("DELETE FROM messages WHERE id = ?", id) > 0) {
-              inventory.remove(chat, position);
-              LoggerFactory.getLogger(ChatStorage.class)
-                  .warn("A damaged message was removed from {}", database);
-            }
-          });
+      repairs.add(() -> removeDamaged(chat, id, position));
       return null;
     }
+  }
+
+  /** Without its entry in the inventory, the next comparison fetches it again. */
+  private void removeDamaged(long chat, long id, Position position) {
+    database.update("DELETE FROM messages WHERE id = ?", id);
+    inventory.remove(chat, position);
+    LoggerFactory.getLogger(ChatStorage.class)
+        .warn(
+            "A message in {} was damaged. `parley chat fetch` gets it again if the node has it.",
+            database);
   }
 }

@@ -10,7 +10,19 @@ public final class StorageException extends UncheckedIOException {
 
   private static final long serialVersionUID = 1;
 
+  private final boolean isTemporary;
+
   StorageException(String message, Throwable cause) {
+    this(message, cause, false);
+  }
+
+  StorageException(String message, Throwable cause, boolean isTemporary) {
     super(message, new IOException(message, cause));
+    this.isTemporary = isTemporary;
+  }
+
+  /** Whether the same work may succeed later: the disk is full, or another program has the lock. */
+  public boolean isTemporary() {
+    return isTemporary;
   }
 }

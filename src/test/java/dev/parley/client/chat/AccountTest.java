@@ -140,6 +140,20 @@ class AccountTest {
   }
 
   @Test
+  void an_older_database_does_not_undo_a_reset() throws IOException {
+    OwnKeys keys = connect(file).encrypted().keys();
+    await(keys.publish());
+    byte[] older = Files.readAllBytes(home.resolve("bot.json.db"));
+    await(keys.reset());
+    Files.write(home.resolve("bot.json.db"), older);
+
+    open(file).storage();
+
+    assertThat(status(copy())).isInstanceOf(KeyStatus.Ready.class);
+    assertThat(status(file)).isInstanceOf(KeyStatus.Ready.class);
+  }
+
+  @Test
   void an_older_copy_does_not_undo_a_reset() throws IOException {
     OwnKeys keys = connect(file).encrypted().keys();
     await(keys.publish());

@@ -3,6 +3,7 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.Events;
@@ -98,6 +99,21 @@ class ReplicaTest {
     await(ada.chat.fetchAll());
     ada.says(ben.dialog, "live");
     assertThat(after.nextMessage().text()).isEqualTo("live");
+  }
+
+  @Test
+  void a_bot_gets_what_was_written_while_its_disk_was_full() throws Exception {
+    Events events = new Events(ben.chat);
+    TestStorage.fillDisk(ben.storage);
+
+    ada.says(ben.dialog, "long ".repeat(1_500));
+    LiveEvent outage = events.next(ChatEvent.Other.class).event();
+    while (!(outage instanceof LiveEvent.Interrupted it && it.reason().contains("disk is full"))) {
+      outage = events.next(ChatEvent.Other.class).event();
+    }
+    TestStorage.freeDisk(ben.storage);
+
+    assertThat(events.nextMessage().text()).startsWith("long");
   }
 
   @Test

@@ -98,7 +98,6 @@ class StorageFailureTest {
     storage.database.update("UPDATE messages SET content = zeroblob(99) WHERE arrival = 1");
     assertThat(ann.reads(storage, bob)).containsExactly("second");
 
-    storage.history().eraseExpired(ann.address(), NOW);
     ann.gets(storage, bob, Draft.text("first"), NOW - 100_000);
 
     assertThat(ann.reads(storage, bob)).containsExactly("first", "second");
