@@ -24,7 +24,7 @@ export interface OpenChat {
   readonly members: readonly Address[];
   /** The newest ones, oldest first. */
   readonly messages: readonly Shown[];
-  offers(change: 'edit' | 'react' | 'delete', id: MessageId): boolean;
+  offers(action: 'reply' | 'edit' | 'react' | 'delete', id: MessageId): boolean;
   /** @param file the content of a file to attach */
   send(text: string, replyTo: MessageId | undefined, file: string | undefined): Promise<unknown>;
   edit(id: MessageId, text: string): Promise<unknown>;

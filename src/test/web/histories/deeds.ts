@@ -63,7 +63,8 @@ export async function write(device: Device, room: Room, more: { replyTo?: Text; 
   if (!chat) return undefined;
   const { texts } = device.world.record;
   const name = `t${texts.size + 1}`;
-  const quoted = messageIn(chat, more.replyTo);
+  const original = messageIn(chat, more.replyTo);
+  const quoted = original && chat.offers('reply', original.id) ? original : undefined;
   const text: Text = {
     ...deedIn(device, room, chat),
     ...{ room, name, edits: [], reactions: [], deletes: [], stamps: new Set() },

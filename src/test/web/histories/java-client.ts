@@ -119,7 +119,7 @@ export class JavaClient extends App {
     if (!loaded) return undefined;
     return {
       ...loaded,
-      offers: (change, id) => loaded.messages.find(one => one.id === id)!.offers[change]!,
+      offers: (action, id) => loaded.messages.find(one => one.id === id)!.offers[action]!,
       send: (text, replyTo, file) => this.ask('send', { chat, text, replyTo, file }),
       edit: (id, text) => this.ask('edit', { chat, id, text }),
       react: (id, emoji) => this.ask('react', { chat, id, emoji }),

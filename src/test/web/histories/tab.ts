@@ -92,7 +92,7 @@ export class Tab extends App {
       hasTimer: chat.conversation.value.timer > 0,
       members: chat.members.value.map(({ person }) => person.address),
       messages,
-      offers: (change, id) => chat.can(messages.find(one => one.id === id)!)[change],
+      offers: (action, id) => action === 'reply' || chat.can(messages.find(one => one.id === id)!)[action],
       send: (text, replyTo, file) =>
         chat.send({ text, replyTo, files: file ? [{ ...about, blob: new Blob([file]) }] : undefined }),
       edit: (id, text) => chat.edit(id, { text }),

@@ -101,7 +101,14 @@ final class PageJson {
         .put(
             "offers",
             JsonObject.of(
-                "edit", actions.edit(), "react", actions.react(), "delete", actions.delete()));
+                "reply",
+                !message.isPending(),
+                "edit",
+                actions.edit(),
+                "react",
+                actions.react(),
+                "delete",
+                actions.delete()));
   }
 
   private static JsonObject delivery(ChatMessage own) {
