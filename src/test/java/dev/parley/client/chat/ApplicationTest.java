@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +47,7 @@ class ApplicationTest {
 
   @AfterEach
   void stop() {
-    vertx.close().await();
+    await(vertx.close());
     node.close();
   }
 
@@ -56,7 +57,7 @@ class ApplicationTest {
 
   private ChatClient newUser(SigningKey key) {
     ChatClient chat = client(key, ChatStorage.inMemory());
-    chat.publishKey().await();
+    await(chat.publishKey());
     return chat;
   }
 
@@ -65,11 +66,11 @@ class ApplicationTest {
   }
 
   private static ChatMessage newest(ChatClient reader, Recipient chat) {
-    return reader.messages(chat, MessageFilter.latest(1)).await().page().messages().get(0);
+    return await(reader.messages(chat, MessageFilter.latest(1))).page().messages().get(0);
   }
 
   private static void write(ChatClient sender, ChatClient reader, String text) {
-    sender.send(to(reader), Outgoing.of(text).withConcern(WriteConcern.COMMITTED)).await();
+    await(sender.send(to(reader), Outgoing.of(text).withConcern(WriteConcern.COMMITTED)));
   }
 
   @Test
@@ -78,9 +79,10 @@ class ApplicationTest {
     ChatClient first = newUser(key);
     ChatClient second = client(key, ChatStorage.inMemory());
 
-    assertThatThrownBy(() -> second.publishKey().await()).isInstanceOf(MissingKeysException.class);
+    assertThatThrownBy(() -> await(second.publishKey()))
+        .hasCauseInstanceOf(MissingKeysException.class);
 
-    first.publishKey().await();
+    await(first.publishKey());
     ChatClient friend = newUser(SigningKey.random());
     write(friend, first, "still readable");
     assertThat(newest(first, to(friend)).text()).isEqualTo("still readable");
@@ -92,7 +94,7 @@ class ApplicationTest {
     Account created = Account.create(file, "try".toCharArray());
     Path copy = Files.copy(file, directory.resolve("copy.json"));
     ChatClient bot = client(created.key(), created.storage());
-    bot.publishKey().await();
+    await(bot.publishKey());
     ChatClient friend = newUser(SigningKey.random());
     write(friend, bot, "hello");
 
@@ -110,7 +112,7 @@ class ApplicationTest {
     ChatClient bob = newUser(SigningKey.random());
     Content move = new Content.Unknown(Draft.control(200, Bytes.of(new byte[] {4, 2})));
 
-    alice.send(to(bob), move).await();
+    await(alice.send(to(bob), move));
 
     ChatMessage message = newest(bob, to(alice));
     assertThat(message.content()).isEqualTo(move);
@@ -122,15 +124,15 @@ class ApplicationTest {
     ChatClient admin = newUser(SigningKey.random());
     ChatClient early = newUser(SigningKey.random());
     ChatClient late = newUser(SigningKey.random());
-    Hash group = admin.groups().create(ChatKind.GROUP, "Rowing").await().chat();
-    JoinLink link = admin.invite(group, 5, Duration.ofDays(1)).await();
+    Hash group = await(admin.groups().create(ChatKind.GROUP, "Rowing")).chat();
+    JoinLink link = await(admin.invite(group, 5, Duration.ofDays(1)));
 
-    assertThat(early.join(link).await()).contains(new Recipient.Group(group));
-    assertThatThrownBy(() -> early.revoke(group, link).await()).isInstanceOf(Malformed.class);
-    admin.revoke(group, link).await();
+    assertThat(await(early.join(link))).contains(new Recipient.Group(group));
+    assertThatThrownBy(() -> await(early.revoke(group, link))).hasCauseInstanceOf(Malformed.class);
+    await(admin.revoke(group, link));
 
-    assertThatThrownBy(() -> late.join(link).await()).isInstanceOf(LinkRefusedException.class);
-    assertThat(admin.group(group).await().members())
+    assertThatThrownBy(() -> await(late.join(link))).hasCauseInstanceOf(LinkRefusedException.class);
+    assertThat(await(admin.group(group)).members())
         .containsOnlyKeys(admin.address(), early.address());
   }
 }
