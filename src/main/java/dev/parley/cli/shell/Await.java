@@ -20,7 +20,9 @@ public final class Await {
 
   /** A Vert.x with few threads, for a client. */
   public static Vertx vertx() {
-    ((Logger) LoggerFactory.getLogger("io.vertx")).setLevel(Level.ERROR);
+    if (LoggerFactory.getLogger("io.vertx") instanceof Logger logback) {
+      logback.setLevel(Level.ERROR);
+    }
     return Vertx.vertx(
         new VertxOptions()
             .setEventLoopPoolSize(1)
