@@ -103,9 +103,11 @@ public final class ChatStorage {
   }
 
   private static void requireSqlite() {
-    if (ChatStorage.class.getResource("/org/sqlite/JDBC.class") == null) {
+    try {
+      Class.forName("org.sqlite.JDBC", false, ChatStorage.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
       throw new IllegalStateException(
-          "a ChatClient needs SQLite: add the dependency org.xerial:sqlite-jdbc");
+          "a ChatClient needs SQLite: add the dependency org.xerial:sqlite-jdbc", e);
     }
   }
 
