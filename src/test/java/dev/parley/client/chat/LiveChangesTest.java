@@ -37,13 +37,7 @@ class LiveChangesTest {
     chatters.close();
   }
 
-  /** A lock stands for the model's one thread. */
-  private final Executor thread =
-      task -> {
-        synchronized (this) {
-          task.run();
-        }
-      };
+  private final Executor thread = new LockAsThread();
 
   private final ChatModel model =
       new ChatModel(alice.chat, thread, new ChatModel.Listener() {}, true);
