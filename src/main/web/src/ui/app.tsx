@@ -92,11 +92,11 @@ function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Eleme
 }
 
 /** Says that the page could not start. */
-export function showFailure(root: HTMLElement, isOutdated: boolean): void {
+export function showFailure(root: HTMLElement): void {
   void setLanguage(preferred(navigator.languages));
   render(
     <>
-      <Failed isOutdated={isOutdated} />
+      <Failed />
       <Toaster />
       <FlagShapes />
     </>,

@@ -1,7 +1,6 @@
 // A lost device is locked out at both nodes, and its owner goes on. Each test goes on where the one before has ended.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { until } from '../../wait.mjs';
 import { chatRow, press, sees, write } from '../user.mjs';
 import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
@@ -33,5 +32,5 @@ test('her contact at the other node is told, and goes on in the same row', async
   await press(ada.page, 'Continue with the new account');
   await sees(ada.page, 'before');
   assert.deepEqual(await texts(ada.page), ['before', 'after']);
-  await until(async () => (await chatRow(ada.page, 'Dora').count()) === 1, 'one row with her name');
+  assert.equal(await chatRow(ada.page, 'Dora').count(), 1);
 });

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /**
  * Reads the events of one user without duplicates, from any node that answers. When a connection is
@@ -16,9 +15,8 @@ final class EventSource {
   private final SignedRequests requests;
   private final StreamCursors progress;
   private final EventFilter filter;
-  private final Function<Throwable, Future<Boolean>> mayPass;
   private final StandbyCursorRefresher others;
-  private final RetryDelay backoff = new RetryDelay();
+  private final Backoff backoff = new Backoff();
 
   /** The cursor that the program passed in, until a node accepts it; then null. */
   private String given;
@@ -36,10 +34,8 @@ final class EventSource {
 
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
-   * @param mayPass see {@link EventMapper#mayPass}
    */
-  EventSource(SignedRequests requests, String after, Function<Throwable, Future<Boolean>> mayPass) {
-    this.mayPass = mayPass;
+  EventSource(SignedRequests requests, String after) {
     this.requests = requests;
     this.progress = new StreamCursors();
     this.filter = new EventFilter(progress, after);
@@ -99,15 +95,11 @@ final class EventSource {
   }
 
   private Future<List<LiveEvent>> notConnected(Throwable failure) {
-    Future<Boolean> goesOn =
-        isFinal(failure) ? mayPass.apply(failure) : Future.succeededFuture(true);
-    return goesOn.compose(
-        yes -> yes ? Future.succeededFuture(waitAfter(failure)) : Future.failedFuture(failure));
-  }
-
-  private List<LiveEvent> waitAfter(Throwable failure) {
+    if (isFinal(failure)) {
+      return Future.failedFuture(failure);
+    }
     backoff.failed();
-    return filter.interrupted(failure);
+    return Future.succeededFuture(filter.interrupted(failure));
   }
 
   private static boolean isFinal(Throwable failure) {

@@ -1,7 +1,6 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A change was not made, because it would confirm unusually many joins. Revoking a link or removing
@@ -9,7 +8,6 @@ import org.jspecify.annotations.NullMarked;
  * user. Then throw them out instead, or try again with {@link ParleyClient#allowingManyJoins}.
  */
 @Stable
-@NullMarked
 public final class ManyJoinsException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -8,8 +7,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A page of a group's members.
@@ -18,14 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor of the next page, null at the end
  */
 @Stable
-@NullMarked
 public record MemberPage(
-    Hash chat,
-    ChatKind kind,
-    String title,
-    List<Hash> heads,
-    List<Member> members,
-    @Nullable String next) {
+    Hash chat, ChatKind kind, String title, List<Hash> heads, List<Member> members, String next) {
 
   /**
    * One member.
@@ -41,9 +32,9 @@ public record MemberPage(
       Role role,
       long since,
       Address addedBy,
-      @Nullable Address inviter,
+      Address inviter,
       int rank,
-      @Internal @Nullable ReadPosition read) {
+      ReadPosition read) {
 
     /** The user who added the member, or who made the link by which the member came. */
     public Address invitedBy() {

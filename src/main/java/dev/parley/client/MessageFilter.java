@@ -2,8 +2,6 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects messages of a chat.
@@ -16,18 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param addressee selects the messages that are addressed to this user; null for all others
  */
 @Stable
-@NullMarked
 public record MessageFilter(
-    int limit,
-    @Nullable String after,
-    long fromMs,
-    long toMs,
-    boolean oldestFirst,
-    @Nullable Address addressee) {
+    int limit, String after, long fromMs, long toMs, boolean oldestFirst, Address addressee) {
 
   /** Selects messages that are addressed to nobody in particular. */
-  public MessageFilter(
-      int limit, @Nullable String after, long fromMs, long toMs, boolean oldestFirst) {
+  public MessageFilter(int limit, String after, long fromMs, long toMs, boolean oldestFirst) {
     this(limit, after, fromMs, toMs, oldestFirst, null);
   }
 
@@ -36,12 +27,12 @@ public record MessageFilter(
   }
 
   /** The oldest messages after a cursor, or of the whole chat if it is null. */
-  public static MessageFilter since(@Nullable String cursor, int limit) {
+  public static MessageFilter since(String cursor, int limit) {
     return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true);
   }
 
   /** The next page, after one whose {@code next} is {@code cursor}. */
-  public MessageFilter next(@Nullable String cursor) {
+  public MessageFilter next(String cursor) {
     return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst, addressee);
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Map;
  * @param limits limits by their name in the API
  * @param isPrivate whether it serves only the members of a network
  */
+@Stable
 public record NodeInfo(
     NodeId peerId,
     List<String> addresses,

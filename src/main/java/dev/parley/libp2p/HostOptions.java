@@ -57,4 +57,8 @@ public record HostOptions(
   public HostOptions withRules(ConnectionRules rules) {
     return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
+
+  public HostOptions withDialling(DialOptions dialling) {
+    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
+  }
 }

@@ -1,6 +1,5 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Chunks;
 import dev.parley.protocol.Revocations.Revoker;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -125,10 +124,8 @@ final class GroupResolver {
     }
     List<Integer> ends = findEnds(add, admin, lastThatMatters(own, byTarget.get(admin)));
     own.removeIf(op -> (known[op] & (AFTER_ADD | AFTER_STEPPING_DOWN)) != AFTER_ADD);
-    for (List<Integer> some : Chunks.of(ends, Pasts.AT_ONCE)) {
-      if (own.isEmpty()) {
-        break;
-      }
+    for (int from = 0; from < ends.size() && !own.isEmpty(); from += Pasts.AT_ONCE) {
+      List<Integer> some = ends.subList(from, Math.min(ends.size(), from + Pasts.AT_ONCE));
       pasts.mark(some, add);
       own.removeIf(op -> !pasts.isBeforeAll(op));
     }

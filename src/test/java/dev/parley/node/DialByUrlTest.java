@@ -4,11 +4,10 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.Copy;
 import dev.parley.FreePort;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.PeerCommand;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.bus.network.PeerCommand;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -115,12 +114,11 @@ class DialByUrlTest {
       UnaryOperator<ParleyOptions> settings =
           options ->
               options.withNetwork(
-                  Copy.with(
-                          options.network().withListen(List.of()),
-                          "announce",
-                          hangs,
-                          "kademlia",
-                          false)
+                  options
+                      .network()
+                      .withListen(List.of())
+                      .withAnnounce(hangs)
+                      .withKademlia(false)
                       .withRememberPeers(false));
       try (TestNetwork network = TestNetwork.found(vertx, directory, settings)) {
         network.addNode("second");
@@ -133,8 +131,7 @@ class DialByUrlTest {
                 "third",
                 options ->
                     options.withNetwork(
-                        Copy.with(
-                            options.network(), "webSocket", NetworkOptions.WebSocketMode.OFF)));
+                        options.network().withWebSocket(NetworkOptions.WebSocketMode.OFF)));
 
         awaitByWebSocket(home, 2);
       }

@@ -1,8 +1,7 @@
 package dev.parley.sim;
 
-import dev.parley.node.bus.SyncAnswer;
-import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.store.InlineStore;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -12,6 +11,7 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.InlineStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.text.TimerText;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
+import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
@@ -37,7 +37,8 @@ final class TimerCommand extends Command implements Runnable {
       }
       Duration timer = link.await(link.chat().timer(with.get()));
       JsonObject json = JsonObject.of("seconds", timer.toSeconds());
-      chat.print(json, TimerText.state(timer));
+      out().println(chat.json() ? json.encode() : TimerText.state(timer));
+      out().flush();
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);
     }

@@ -1,2 +1,2 @@
-/** The commands for chatting. */
+/** The commands for chatting, and the interactive line mode. */
 package dev.parley.cli.chat;

@@ -1,28 +1,26 @@
 package dev.parley.cli.network;
 
-import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
-import dev.parley.cli.shell.Argument;
-import dev.parley.cli.shell.BlockingClient;
-import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.DataDirectory;
-import dev.parley.cli.shell.Failure;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.chat.Account;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.FailureText;
 import dev.parley.node.UrlFile;
 import dev.parley.node.network.RootKeyFile;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
+import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The options that select the node to ask, and the key that signs. */
 final class NetworkAccess {
+
+  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
 
   private final Command command;
   private final Argument<URI> node;
@@ -39,18 +37,12 @@ final class NetworkAccess {
                 "--node",
                 "URL",
                 URI.class,
-                "The node (default: that of --data, PARLEY_NODE, that of the key file or of ./data, or else "
-                    + DefaultNode.LOCAL
-                    + ").")
+                "The node (default: the one of the data directory, or else " + DEFAULT_NODE + ").")
             .inherited();
     data = path("--data", "DIR", DataDirectory.HELP + " Its root.key signs.");
     rootKey =
         path("--root-key", "FILE", "The root key, if you have moved it out of the data directory.");
-    key =
-        path(
-            "--key",
-            "FILE",
-            "Your own key file, to sign with in place of the root key (default: PARLEY_KEY).");
+    key = path("--key", "FILE", "Your own key file, to sign with in place of the root key.");
     passphraseFile =
         path("--passphrase-file", "FILE", "A file whose first line is the passphrase of --key.");
   }
@@ -63,29 +55,23 @@ final class NetworkAccess {
     if (key.get() != null && rootKey.get() != null) {
       throw command.wrongUsage("give either --key or --root-key");
     }
-    if (userKey() == null) {
-      return BlockingClient.blocking(options(root(), Optional::empty));
+    if (key.get() == null) {
+      return BlockingClient.blocking(options(root()));
     }
-    Account user = new UserKeyFile(command, this::userKey, passphraseFile).account();
+    UserKeyFile file = new UserKeyFile(command, key, passphraseFile);
+    SigningKey user = file.unlock();
     // The device keeps the user's removals from groups, so that no node can hide them later.
-    return BlockingClient.blocking(options(user.key(), user::node), user.storage());
-  }
-
-  /** Null if the root key signs. An option that leads to it counts more than the environment. */
-  private Path userKey() {
-    return key.get() != null || data.get() != null || rootKey.get() != null
-        ? key.get()
-        : UserKeyFile.inEnvironment(command.terminal()).orElse(null);
+    return BlockingClient.blocking(options(user), file.storage(user));
   }
 
   /** Whether the node has the key that signs, and so can act for it later. */
   boolean usesKeyOfNode() {
-    return userKey() == null && rootKey.get() == null;
+    return key.get() == null && rootKey.get() == null;
   }
 
-  private ClientOptions options(SigningKey signer, Supplier<Optional<URI>> remembered) {
+  private ClientOptions options(SigningKey signer) {
     try {
-      return ClientOptions.of(url(remembered), signer);
+      return ClientOptions.of(url(), signer);
     } catch (IllegalArgumentException e) {
       throw command.wrongUsage(e.getMessage(), e);
     }
@@ -111,15 +97,12 @@ final class NetworkAccess {
     }
   }
 
-  private URI url(Supplier<Optional<URI>> remembered) {
+  private URI url() {
     if (node.get() != null) {
       return node.get();
     }
     if (data.get() == null) {
-      return DefaultNode.inEnvironment(command)
-          .or(remembered)
-          .or(() -> UrlFile.read(DataDirectory.byDefault()))
-          .orElse(DefaultNode.LOCAL);
+      return UrlFile.read(DataDirectory.byDefault()).orElse(DEFAULT_NODE);
     }
     return UrlFile.read(data.get()).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data.get())));
   }

@@ -1,13 +1,13 @@
 package dev.parley.client.archive;
 
 import dev.parley.base.Utf8;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
-import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.store.StoredMessage;
+import dev.parley.client.history.Kept;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
@@ -59,22 +59,22 @@ record ArchivedMessage(Message message, boolean isEncrypted, boolean isShared, A
         deletedBy);
   }
 
-  StoredMessage toStored(long nowMs) {
+  Kept toKept(long nowMs) {
     Protection protection =
         isEncrypted ? new Protection.Encrypted(isShared) : new Protection.None();
-    StoredMessage stored = StoredMessage.of(new ReadMessage(message, message, protection), nowMs);
+    Kept kept = Kept.of(new ReadMessage(message, message, protection), nowMs);
     return deletedBy == null
-        ? stored
-        : stored.erase(
+        ? kept
+        : kept.erase(
             new Posted.Erased(false, deletedBy.equals(message.author()) ? null : deletedBy, 0));
   }
 
   /**
    * An archive has no {@code erases}, so such a delete becomes an encrypted one, which counts too.
    */
-  static JsonObject toJson(StoredMessage stored) {
-    Message message = stored.read().message();
-    Posted posted = stored.posted();
+  static JsonObject toJson(Kept kept) {
+    Message message = kept.read().message();
+    Posted posted = kept.posted();
     JsonObject json =
         new JsonObject()
             .put("msg_id", message.key().toHex())

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Stable;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -21,6 +22,7 @@ import java.util.function.Function;
  * @param op the signed op that made it
  * @param actor the author of the op; for a join, the maker of the link
  */
+@Stable
 public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
   /** What the op did. */

@@ -1,5 +1,6 @@
 package dev.parley.client.devices;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.time.Instant;
  * @param seen renewed once a day
  * @param isNew whether it was added after this device, and the user has not been told
  */
+@Stable
 public record OwnDevice(
     Bytes id, String name, Instant added, Instant seen, boolean isThis, boolean isNew) {
 

@@ -1,17 +1,16 @@
 package dev.parley.client.e2ee;
 
-import static dev.parley.client.Procedures.await;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
+import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
+import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,7 +41,7 @@ final class Contacts {
     this.store = store;
   }
 
-  /** The public keys that the device has of some users of a chat. It asks no node. */
+  /** The public keys that the device has of some users of a chat. It asks no node, and blocks. */
   Map<Address, Bytes> knownKeys(Hash chat, Collection<Address> users) {
     DeviceState state = device.state();
     Map<Address, Bytes> known = announced(state, users, publicKeys);
@@ -72,34 +71,42 @@ final class Contacts {
   }
 
   /** Asks the node for newer identities of all readers of a chat, and stores their public keys. */
-  Map<Address, Bytes> refreshReaders(Hash chat, Collection<Address> readers) {
-    Map<Address, Bytes> keys = refreshKeys(chat, readers);
-    write(chat, keys);
-    return keys;
+  Future<Map<Address, Bytes>> refreshReaders(Hash chat, Collection<Address> readers) {
+    return refreshKeys(chat, readers).compose(keys -> client.compute(() -> write(chat, keys)));
   }
 
   /** The same for some of them, whose keys are not stored. */
-  Map<Address, Bytes> refreshKeys(Hash chat, Collection<Address> users) {
+  Future<Map<Address, Bytes>> refreshKeys(Hash chat, Collection<Address> users) {
     List<Address> others = users.stream().filter(user -> !user.equals(client.address())).toList();
-    Map<Address, Bytes> known = knownKeys(chat, others);
-    DeviceState state = device.state();
-    List<Address> complete =
-        others.stream()
-            .filter(user -> known.containsKey(user) || !state.contact(user).hasKey())
-            .toList();
-    learn(
-        others, await(client.identities(others, versions(state, complete))), Contact::asRecipient);
-    return knownKeys(chat, users);
+    return client
+        .compute(
+            () -> {
+              Map<Address, Bytes> known = knownKeys(chat, others);
+              DeviceState state = device.state();
+              return versions(
+                  state,
+                  others.stream()
+                      .filter(user -> known.containsKey(user) || !state.contact(user).hasKey())
+                      .toList());
+            })
+        .compose(versions -> client.identities(others, versions))
+        .compose(
+            found ->
+                client.compute(
+                    () -> {
+                      learn(others, found, Contact::asRecipient);
+                      return knownKeys(chat, users);
+                    }));
   }
 
-  /** Notes that HPKE refuses the public keys of these users. */
+  /** Notes that HPKE refuses the public keys of these users. It blocks. */
   void markKeyless(Collection<Address> users) {
     if (!users.isEmpty()) {
       device.update(state -> state.withContacts(users, (user, known) -> known.withoutKey()));
     }
   }
 
-  /** Those who had no public key when the device last asked. */
+  /** Those who had no public key when the device last asked. It blocks. */
   List<Address> keyless(Collection<Address> users) {
     DeviceState state = device.state();
     return users.stream()
@@ -120,7 +127,7 @@ final class Contacts {
     }
   }
 
-  private void write(Hash chat, Map<Address, Bytes> keys) {
+  private Map<Address, Bytes> write(Hash chat, Map<Address, Bytes> keys) {
     ByteWriter out = new ByteWriter();
     keys.forEach((user, key) -> out.bytes(user).bytes(key));
     Bytes content = out.toBytes();
@@ -129,6 +136,7 @@ final class Contacts {
     } catch (UncheckedIOException | Malformed e) {
       // The keys are in memory, and a later run fetches them again.
     }
+    return keys;
   }
 
   private DeviceStore storeOf(Hash chat) {
@@ -139,24 +147,22 @@ final class Contacts {
    * The names of the users who have one. Each call makes at most one request, for the names that
    * are missing or older than a week; the next call fetches more.
    */
-  Map<Address, String> names(Collection<Address> users) {
-    DeviceState state = device.state();
-    List<Address> old =
-        users.stream()
-            .filter(user -> !user.equals(client.address()))
-            .filter(user -> !state.contact(user).hasFreshName(client.nowMs()))
-            .distinct()
-            .sorted(Comparator.comparingLong(user -> state.contact(user).checkedMs()))
-            .limit(ParleyClient.IDENTITIES_PER_REQUEST)
-            .toList();
-    try {
-      if (!old.isEmpty()) {
-        learn(old, await(client.identities(old, versions(state, old))), contact -> contact);
-      }
-    } catch (RuntimeException e) {
-      // The old names serve until the next call.
-    }
-    return names(device.state(), users);
+  Future<Map<Address, String>> names(Collection<Address> users) {
+    return client
+        .compute(device::state)
+        .compose(
+            state -> {
+              List<Address> old =
+                  users.stream()
+                      .filter(user -> !user.equals(client.address()))
+                      .filter(user -> !state.contact(user).hasFreshName(client.nowMs()))
+                      .distinct()
+                      .sorted(Comparator.comparingLong(user -> state.contact(user).checkedMs()))
+                      .limit(ParleyClient.IDENTITIES_PER_REQUEST)
+                      .toList();
+              return old.isEmpty() ? Future.succeededFuture(state) : fetch(old).otherwise(state);
+            })
+        .map(state -> names(state, users));
   }
 
   private Map<Address, String> names(DeviceState state, Collection<Address> users) {
@@ -170,6 +176,14 @@ final class Contacts {
     return names;
   }
 
+  /** Fetches the identities of these users, even if they are cached. */
+  private Future<DeviceState> fetch(List<Address> users) {
+    return client
+        .compute(() -> versions(device.state(), users))
+        .compose(known -> client.identities(users, known))
+        .compose(found -> client.compute(() -> learn(users, found, contact -> contact)));
+  }
+
   private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
     Map<Address, Identity.Version> known = new TreeMap<>();
     users.forEach(user -> known.put(user, state.contact(user).version()));
@@ -177,7 +191,7 @@ final class Contacts {
     return known;
   }
 
-  private void learn(
+  private DeviceState learn(
       List<Address> asked, Map<Address, Identity> found, UnaryOperator<Contact> change) {
     long nowMs = client.nowMs();
     DeviceState learned =
@@ -198,11 +212,12 @@ final class Contacts {
                 .flatMap(IdentityBlob::key)
                 .filter(learned.contact(user)::announces)
                 .ifPresent(key -> publicKeys.put(user, key)));
+    return learned;
   }
 
   /** Stores an identity from a live event. */
-  void learn(Identity identity) {
+  Future<DeviceState> learn(Identity identity) {
     Address user = identity.author();
-    learn(List.of(user), Map.of(user, identity), contact -> contact);
+    return client.compute(() -> learn(List.of(user), Map.of(user, identity), contact -> contact));
   }
 }

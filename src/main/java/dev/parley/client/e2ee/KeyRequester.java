@@ -1,19 +1,18 @@
 package dev.parley.client.e2ee;
 
-import static dev.parley.client.Procedures.await;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -31,10 +30,10 @@ final class KeyRequester {
   private final Audiences audiences;
   private final Keyrings keyrings;
   private final GrantReader grants;
-  private final NodeRetention retention;
+  private final Retention retention;
   private final MissingKeys missing;
-  private final Predicate<Recipient> isAccepted;
-  private final Turns turns;
+  private final Function<Recipient, Future<Boolean>> isAccepted;
+  private final Turns turns = new Turns();
 
   /** The chats that have to be looked at, and since when. */
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
@@ -45,9 +44,9 @@ final class KeyRequester {
       Audiences audiences,
       Keyrings keyrings,
       GrantReader grants,
-      NodeRetention retention,
+      Retention retention,
       MissingKeys missing,
-      Predicate<Recipient> isAccepted) {
+      Function<Recipient, Future<Boolean>> isAccepted) {
     this.client = client;
     this.keys = keys;
     this.audiences = audiences;
@@ -56,14 +55,13 @@ final class KeyRequester {
     this.retention = retention;
     this.missing = missing;
     this.isAccepted = isAccepted;
-    this.turns = new Turns(client.procedures());
   }
 
   /** Call it after messages or grants of a chat were read. */
   void update(Recipient chat, Keyring ring) {
     missing.removeFound(chat, ring);
     if (ring.request.stands() && lacking(chat, ring).isEmpty()) {
-      settleSoon(chat);
+      settle(chat);
     } else if (missing.isAnyIn(chat) || ring.request.stands()) {
       settleAfter(chat, WAIT_MS);
     }
@@ -75,54 +73,67 @@ final class KeyRequester {
     if (!client.isBlocking() && sinceMs == null) {
       client.requests().pause(delayMs).onSuccess(paused -> settleIfDue(chat));
     } else if (client.isBlocking() && sinceMs != null && client.nowMs() - sinceMs >= WAIT_MS) {
-      settleSoon(chat);
+      settle(chat);
     }
   }
 
   private void settleIfDue(Recipient chat) {
     if (due.containsKey(chat)) {
-      settleSoon(chat);
+      settle(chat);
     }
   }
 
-  private void settleSoon(Recipient chat) {
-    due.remove(chat);
-    turns.start(chat.chat(client.address()), () -> settleInTurn(chat));
-  }
-
   /** Does at once what is due in any chat. Returns the chats in which a request stands then. */
-  List<Recipient> settleAll() {
+  Future<List<Recipient>> settleAll() {
     List<Recipient> chats;
     synchronized (due) {
       chats = List.copyOf(due.keySet());
     }
-    turns.awaitIdle();
-    return chats.stream().filter(this::settle).toList();
+    List<Recipient> asked = new ArrayList<>();
+    Future<?> done = turns.idle();
+    for (Recipient chat : chats) {
+      done = done.compose(before -> settle(chat)).map(stands -> stands && asked.add(chat));
+    }
+    return done.map(asked);
   }
 
   /**
    * Reads all grants, and then asks or withdraws. Returns whether a request stands. It never fails.
    */
-  boolean settle(Recipient chat) {
+  Future<Boolean> settle(Recipient chat) {
     due.remove(chat);
-    return turns.run(chat.chat(client.address()), () -> settleInTurn(chat));
+    Hash id = chat.chat(client.address());
+    return turns
+        .run(
+            id,
+            () ->
+                readGrants(chat)
+                    .compose(
+                        ring ->
+                            retention.find().compose(keptMs -> replaceRequest(chat, ring, keptMs))))
+        .otherwise(
+            failure -> {
+              LoggerFactory.getLogger(EncryptedClient.class)
+                  .debug("Missing keys were not asked for: {}", failure.toString());
+              if (Retries.isTemporary(failure)) {
+                settleAfter(chat, RETRY_MS);
+              }
+              return false;
+            });
   }
 
-  private boolean settleInTurn(Recipient chat) {
-    try {
-      Audience audience = audiences.forReading(chat);
-      List<Hash> wanted = lacking(chat, keyrings.get(audience.chat()));
-      Keyring ring = grants.find(chat, audience, wanted, GrantReader.MANY_PAGES);
-      missing.removeFound(chat, ring);
-      return replaceRequest(chat, ring, retention.find());
-    } catch (RuntimeException e) {
-      LoggerFactory.getLogger(EncryptedClient.class)
-          .debug("Missing keys were not asked for: {}", e.toString());
-      if (Retries.isTemporary(e)) {
-        settleAfter(chat, RETRY_MS);
-      }
-      return false;
-    }
+  private Future<Keyring> readGrants(Recipient chat) {
+    return audiences
+        .forReading(chat)
+        .compose(
+            audience ->
+                client
+                    .compute(() -> keyrings.get(audience.chat()))
+                    .compose(
+                        ring ->
+                            grants.find(
+                                chat, audience, lacking(chat, ring), GrantReader.MANY_PAGES)))
+        .onSuccess(ring -> missing.removeFound(chat, ring));
   }
 
   /** What this run has missed, and then what an earlier one has asked for. */
@@ -134,25 +145,38 @@ final class KeyRequester {
         .toList();
   }
 
-  private boolean replaceRequest(Recipient chat, Keyring ring, long keptMs) {
+  private Future<Boolean> replaceRequest(Recipient chat, Keyring ring, long keptMs) {
     boolean hasExpired = client.nowMs() - Hlc.physicalMs(ring.request.hlc()) >= keptMs;
     // The messages of an expired request have expired too.
     List<Hash> ids = hasExpired ? missing.newest(chat) : lacking(chat, ring);
     KeyRequest next = ring.request.next(ids, client.nowMs(), keptMs).orElse(null);
     if (next == null) {
-      return ring.request.stands();
+      return Future.succeededFuture(ring.request.stands());
     }
     long waitMs = ring.request.waitMs(next, client.nowMs());
     if (waitMs > 0) {
       settleAfter(chat, waitMs);
-      return ring.request.stands();
+      return Future.succeededFuture(ring.request.stands());
     }
-    if (!(await(keys.status()) instanceof KeyStatus.Ready) || !isAccepted.test(chat)) {
-      return false;
-    }
-    Receipt receipt = await(client.send(chat, next.toDraft(), WriteConcern.ACCEPTED));
-    OwnRequest sent = new OwnRequest(next, receipt.hlc(), false);
-    keyrings.update(ring.chat, newest -> newest.request = sent);
-    return sent.stands();
+    return keys.status()
+        .compose(
+            status ->
+                status instanceof KeyStatus.Ready
+                    ? isAccepted.apply(chat)
+                    : Future.succeededFuture(false))
+        .compose(mayAsk -> mayAsk ? send(chat, next) : Future.succeededFuture(false));
+  }
+
+  private Future<Boolean> send(Recipient chat, KeyRequest request) {
+    return client
+        .send(chat, request.toDraft(), WriteConcern.ACCEPTED)
+        .compose(
+            receipt ->
+                client.compute(
+                    () ->
+                        keyrings.update(
+                            receipt.chat(),
+                            ring -> ring.request = new OwnRequest(request, receipt.hlc(), false))))
+        .map(ring -> ring.request.stands());
   }
 }

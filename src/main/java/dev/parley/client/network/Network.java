@@ -1,5 +1,6 @@
 package dev.parley.client.network;
 
+import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NetworkSettings;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param role the user's
  * @param stored how many bytes the node stores for the user
  */
+@Stable
 public record Network(
     Hash id,
     String name,

@@ -15,10 +15,10 @@ final class Bucket {
   private final int perNeighbourhood;
 
   /** Sorted by the time of the last answer, the oldest first. */
-  private final List<TableEntry> contacts = new ArrayList<>();
+  private final List<Contact> contacts = new ArrayList<>();
 
   /** Sorted by arrival. */
-  private final List<TableEntry> spares = new ArrayList<>();
+  private final List<Contact> spares = new ArrayList<>();
 
   /** When a key in this bucket was last looked up. */
   private long lookedUpAt;
@@ -29,11 +29,11 @@ final class Bucket {
     this.lookedUpAt = now;
   }
 
-  List<TableEntry> contacts() {
+  List<Contact> contacts() {
     return contacts;
   }
 
-  List<TableEntry> spares() {
+  List<Contact> spares() {
     return spares;
   }
 
@@ -57,25 +57,25 @@ final class Bucket {
     return count(contacts, subnet) >= perNeighbourhood;
   }
 
-  void add(TableEntry contact) {
+  void add(Contact contact) {
     spares.removeIf(spare -> spare.peer.equals(contact.peer));
     contacts.add(contact);
   }
 
-  void remove(TableEntry contact) {
+  void remove(Contact contact) {
     contacts.remove(contact);
   }
 
   /** Moves a contact to the end, since it answered last. */
-  void answered(TableEntry contact) {
+  void answered(Contact contact) {
     contacts.remove(contact);
     contacts.add(contact);
   }
 
   /** The contact that has been failing for the longest time; null if none fails. */
-  TableEntry worstSuspect() {
-    TableEntry worst = null;
-    for (TableEntry contact : contacts) {
+  Contact worstSuspect() {
+    Contact worst = null;
+    for (Contact contact : contacts) {
       boolean worse = worst == null || contact.suspectSince() < worst.suspectSince();
       if (contact.isSuspect() && worse) {
         worst = contact;
@@ -85,12 +85,12 @@ final class Bucket {
   }
 
   /** The contact that answered longest ago. */
-  TableEntry oldest() {
+  Contact oldest() {
     return contacts.get(0);
   }
 
   /** Adds a replacement candidate. If its subnet already has enough, it replaces one of these. */
-  void addSpare(TableEntry spare) {
+  void addSpare(Contact spare) {
     spares.removeIf(known -> known.peer.equals(spare.peer));
     if (count(spares, spare.subnet) >= perNeighbourhood) {
       removeFirstSpareOf(spare.subnet);
@@ -114,9 +114,9 @@ final class Bucket {
     }
   }
 
-  private static int count(List<TableEntry> contacts, IpNetwork subnet) {
+  private static int count(List<Contact> contacts, IpNetwork subnet) {
     int count = 0;
-    for (TableEntry contact : contacts) {
+    for (Contact contact : contacts) {
       if (subnet != null && subnet.equals(contact.subnet)) {
         count++;
       }

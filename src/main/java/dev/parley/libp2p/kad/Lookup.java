@@ -58,9 +58,9 @@ final class Lookup {
   }
 
   /** Starts with peers of this node's own table. */
-  Future<List<Candidate>> run(List<TableEntry> known) {
+  Future<List<Candidate>> run(List<Contact> known) {
     int path = 0;
-    for (TableEntry contact : known) {
+    for (Contact contact : known) {
       PeerAddresses whereabouts = new PeerAddresses(contact.peer, contact.addresses());
       shortlist.add(new Candidate(whereabouts, null, path++, contact.subnet));
     }

@@ -66,4 +66,60 @@ public record GossipLimits(
       throw new IllegalArgumentException("the limits of the cache must be positive");
     }
   }
+
+  public GossipLimits withOutbox(int outboxBytes, int outboxMessages) {
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
+  }
+
+  public GossipLimits withPending(int pendingPerPeer, int pendingTotal) {
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
+  }
+
+  public GossipLimits withBudgetBytes(int budgetBytes) {
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
+  }
+
+  public GossipLimits withIdontwantThreshold(int idontwantThreshold) {
+    return new GossipLimits(
+        maxRpcSize,
+        outboxBytes,
+        outboxMessages,
+        pendingPerPeer,
+        pendingTotal,
+        budgetBytes,
+        seenIds,
+        cacheMessages,
+        cacheBytes,
+        idontwantThreshold);
+  }
 }

@@ -20,11 +20,11 @@ final class Transfer {
   record Content(long size, String sha256) {}
 
   private final ByteBuffer buffer = ByteBuffer.allocate(256 << 10);
-  private final BackupProgress progress;
+  private final Progress progress;
   private long done;
   private long total;
 
-  Transfer(BackupProgress progress) {
+  Transfer(Progress progress) {
     this.progress = progress;
   }
 

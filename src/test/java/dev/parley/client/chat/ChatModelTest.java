@@ -29,7 +29,13 @@ class ChatModelTest {
   private final User alice = chatters.user();
   private final User mallory = chatters.user();
 
-  private final Executor thread = new LockAsThread();
+  /** A lock stands for the model's one thread. */
+  private final Executor thread =
+      task -> {
+        synchronized (this) {
+          task.run();
+        }
+      };
 
   /** The chats for which the bell has rung. */
   private final List<Recipient> announced = new ArrayList<>();

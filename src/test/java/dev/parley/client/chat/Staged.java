@@ -1,13 +1,11 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.content.Content;
-import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Posted;
-import dev.parley.client.store.ChatStorage;
-import dev.parley.client.store.FetchProgress;
+import dev.parley.client.history.FetchProgress;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -54,40 +52,34 @@ public final class Staged {
     model.chats.open(chat);
   }
 
-  public ChatMessage writes(Chat chat, String text) {
+  public Entry writes(Chat chat, String text) {
     return replies(chat, null, text);
   }
 
   /** The peer writes a reply. */
-  public ChatMessage replies(Chat chat, Quote quote, String text) {
+  public Entry replies(Chat chat, Quote quote, String text) {
     return add(chat, ((Recipient.Peer) chat.recipient).address(), quote, text);
   }
 
-  public ChatMessage answers(Chat chat, String text) {
+  public Entry answers(Chat chat, String text) {
     return add(chat, model.self, null, text);
   }
 
-  private ChatMessage add(Chat chat, Address author, Quote quote, String text) {
-    return add(
-        chat, author, quote, Content.Text.of(text).withReplyTo(quote == null ? null : quote.id()));
+  private Entry add(Chat chat, Address author, Quote quote, String text) {
+    return add(chat, author, quote, Content.Text.of(text));
   }
 
   /** Somebody sends a text with any items, or a timer. */
-  public ChatMessage add(Chat chat, Address author, Quote quote, Content content) {
-    ChatMessage entry =
-        ChatMessage.of(
-                chat.recipient,
-                posted(author, content),
-                ChatFacts.of(model.self, chat.recipient, null, user -> false),
-                NOON)
-            .withQuote(quote);
+  public Entry add(Chat chat, Address author, Quote quote, Content content) {
+    Entry entry = Entry.stored(chat.changes.stateOf(posted(author, content)), quote, false);
     chat.arrived(entry);
     return chat.entry(entry.id()).orElse(entry);
   }
 
   /** Somebody sends a reaction, an edit or a delete. */
   public void changes(Chat chat, Address author, Content change) {
-    chat.change(posted(author, change));
+    Posted posted = posted(author, change);
+    chat.changes.removePending(posted, posted);
   }
 
   private Posted posted(Address author, Content content) {
@@ -113,7 +105,7 @@ public final class Staged {
     chat.peerRead = position;
   }
 
-  public void firstNew(Chat chat, ChatMessage lastRead) {
+  public void firstNew(Chat chat, Entry lastRead) {
     chat.firstNew = chat.firstAfter(lastRead.hlc(), model.self);
   }
 

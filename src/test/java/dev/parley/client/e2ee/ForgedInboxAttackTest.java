@@ -17,6 +17,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
@@ -68,21 +69,21 @@ class ForgedInboxAttackTest {
   }
 
   @Test
-  void a_changed_text_is_not_shown() {
+  void a_changed_text_is_refused() {
     bob.send(alice.recipient(), "hello");
     forge(line -> line.getJsonObject("last").put("text", LIE).remove("control"));
 
-    assertThat(firstLine().last().text()).isEqualTo("hello");
+    assertThatThrownBy(this::firstLine).hasCauseInstanceOf(UntrustedAnswerException.class);
   }
 
   @Test
-  void a_real_message_of_another_dialog_is_not_shown() {
+  void a_real_message_of_another_dialog_is_refused() {
     bob.send(alice.recipient(), "hello");
     JsonObject toMallory =
         signed(bob, it -> Message.dialog(mallory.address(), 0, LIE, Bytes.EMPTY, it));
     forge(line -> line.put("last", toMallory));
 
-    assertThat(firstLine().last().text()).isEqualTo("hello");
+    assertThatThrownBy(this::firstLine).hasCauseInstanceOf(UntrustedAnswerException.class);
   }
 
   @Test
@@ -98,7 +99,7 @@ class ForgedInboxAttackTest {
         await(alice.client().plain().messages(bob.recipient(), MessageFilter.latest(10)));
     assertThat(page.messages()).isEmpty();
     assertThat(page.rejected()).hasSize(1);
-    assertThat(firstLine().last()).isNull();
+    assertThatThrownBy(this::firstLine).hasCauseInstanceOf(UntrustedAnswerException.class);
   }
 
   @Test
@@ -215,6 +216,6 @@ class ForgedInboxAttackTest {
   }
 
   private Conversation firstLine() {
-    return alice.inbox().get(0);
+    return await(alice.client().conversations(InboxFilter.ALL, 10, null)).conversations().get(0);
   }
 }

@@ -2,7 +2,6 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.Heap;
 import dev.parley.OwnJvm;
 import dev.parley.libp2p.Connection;
@@ -37,8 +36,7 @@ class StreamFloodAttackTest {
       hosts.host(
           2,
           options ->
-              options.withLimits(
-                  Copy.with(ConnectionLimits.DEFAULT, "streamsPerConnection", 100_000)));
+              options.withLimits(ConnectionLimits.DEFAULT.withStreamsPerConnection(100_000)));
 
   @Test
   void streams_per_protocol_are_limited() {

@@ -4,7 +4,6 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.parley.Copy;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.net.VertxLoop;
@@ -26,10 +25,9 @@ class MulticastSocketsTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final MdnsOptions options =
-      Copy.with(
-          MdnsOptions.DEFAULT.withService("_" + UUID.randomUUID() + "._udp.local"),
-          "queryMillis",
-          1_000);
+      MdnsOptions.DEFAULT
+          .withService("_" + UUID.randomUUID() + "._udp.local")
+          .withQueryMillis(1_000);
 
   @AfterEach
   void close() throws Exception {

@@ -2,7 +2,6 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +20,9 @@ class FullOutboxesAttackTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          Copy.with(
-              RouterNode.OPTIONS.withMessageId(
-                  message -> RawRpcs.bytes(RouterNode.text(message).split(" ")[0])),
-              "limits",
-              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
+          RouterNode.OPTIONS
+              .withMessageId(message -> RawRpcs.bytes(RouterNode.text(message).split(" ")[0]))
+              .withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
 
   private final JoinedTopic topic = node.join("news");
   private final TestPeer sender = TestPeer.of(node);

@@ -2,7 +2,6 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.PubSub;
 import dev.parley.libp2p.Stream;
@@ -26,10 +25,7 @@ class PartialRpcAttackTest {
   private final PubSub pubsub =
       GossipSub.start(
           cluster.host(0),
-          Copy.with(
-              GossipOptions.ANONYMOUS,
-              "limits",
-              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
+          GossipOptions.ANONYMOUS.withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
   private final List<Integer> received = new ArrayList<>();
 
   PartialRpcAttackTest() {

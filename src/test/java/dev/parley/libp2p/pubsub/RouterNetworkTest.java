@@ -2,7 +2,6 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Copy;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
@@ -76,10 +75,7 @@ class RouterNetworkTest {
 
   @Test
   void without_flooding_a_message_still_reaches_everyone() {
-    start(
-        Copy.with(
-            RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)),
-        NODES);
+    start(RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
     RouterNode.publish(topics.get(0), "hello");
     time.run(1_000);
 
@@ -183,16 +179,11 @@ class RouterNetworkTest {
 
   @Test
   void a_publisher_that_does_not_subscribe_reaches_everyone_over_its_fanout() {
-    start(
-        Copy.with(
-            RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)),
-        NODES);
+    start(RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
     RouterNode outsider =
         new RouterNode(
-            time,
-            Copy.with(
-                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
-    JoinedTopic topic = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
+            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
+    JoinedTopic topic = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
     for (int i = 0; i < 15; i++) {
       MemoryLink.connect(outsider, nodes.get(i), LATENCY);
     }

@@ -3,7 +3,6 @@ package dev.parley.libp2p.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.parley.Copy;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.TopicScoring;
@@ -35,7 +34,7 @@ class ScoresTest {
   private RouterNode node(ToDoubleFunction<PeerId> application, TopicScoring scoring) {
     ScoreOptions scores = ScoreOptions.DEFAULT.withoutColocation().withApplication(application);
     RouterNode node = new RouterNode(time, RouterNode.OPTIONS.withScores(scores));
-    node.join("news", Copy.with(TopicOptions.DEFAULT, "scoring", scoring));
+    node.join("news", TopicOptions.DEFAULT.withScoring(scoring));
     return node;
   }
 

@@ -48,8 +48,8 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
     await().atMost(PATIENCE).until(() -> members().size() == count);
   }
 
-  RejoiningClusterManager table() {
-    return (RejoiningClusterManager) ((VertxInternal) vertx).clusterManager();
+  RoutingTable table() {
+    return (RoutingTable) ((VertxInternal) vertx).clusterManager();
   }
 
   ProtocolStack protocols() {

@@ -1,12 +1,11 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.cli.chat.interactive.InteractiveModel;
 import dev.parley.cli.chat.screen.Pane.ScrollPosition;
-import dev.parley.cli.chat.text.ContentText;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.content.Content;
-import dev.parley.client.content.Markup;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.conversation.ChatTimer;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -44,7 +43,7 @@ final class HistoryView {
   private final Pane pane;
   private final int width;
   private final ZoneId zone;
-  private final ChatMessage lastOwn;
+  private final Entry lastOwn;
 
   HistoryView(ScreenModel model, Chat chat, int width, ZoneId zone) {
     this.model = model;
@@ -62,7 +61,7 @@ final class HistoryView {
       return all.subList(Math.max(0, all.size() - height), all.size());
     }
     ScrollPosition from = position();
-    ChatMessage entry = from.bottom();
+    Entry entry = from.bottom();
     int hidden = from.hidden();
     List<AttributedString> upwards = new ArrayList<>();
     while (entry != null && upwards.size() < height) {
@@ -99,7 +98,7 @@ final class HistoryView {
     if (pane.place == null) {
       return new ScrollPosition(last(), 0);
     }
-    ChatMessage bottom = chat.entries().floor(pane.place.bottom());
+    Entry bottom = chat.entries().floor(pane.place.bottom());
     if (bottom == null) {
       return new ScrollPosition(chat.entries().first(), 0);
     }
@@ -110,7 +109,7 @@ final class HistoryView {
 
   /** Scrolls to a message that the user has just chosen, unless it is visible. */
   void revealChosen(int height) {
-    ChatMessage chosen =
+    Entry chosen =
         pane.revealsChosen && pane.chosen != null ? chat.entry(pane.chosen).orElse(null) : null;
     pane.revealsChosen = false;
     if (chosen == null) {
@@ -118,7 +117,7 @@ final class HistoryView {
     }
     ScrollPosition from = position();
     int distance = -from.hidden();
-    ChatMessage entry = from.bottom();
+    Entry entry = from.bottom();
     while (entry != null && entry.compareTo(chosen) >= 0 && distance <= 2 * height) {
       distance += lines(entry).size();
       entry = above(entry);
@@ -133,7 +132,7 @@ final class HistoryView {
 
   /** The scroll position {@code lines} lines higher; null for the end. */
   private ScrollPosition move(ScrollPosition from, int lines) {
-    ChatMessage entry = from.bottom();
+    Entry entry = from.bottom();
     int hidden = from.hidden() + lines;
     while (hidden < 0) {
       entry = below(entry);
@@ -143,7 +142,7 @@ final class HistoryView {
       hidden += lines(entry).size();
     }
     for (int size = lines(entry).size(); hidden >= size; size = lines(entry).size()) {
-      ChatMessage above = above(entry);
+      Entry above = above(entry);
       if (above == null) {
         return new ScrollPosition(entry, size - 1);
       }
@@ -153,20 +152,20 @@ final class HistoryView {
     return hidden == 0 && entry.equals(last()) ? null : new ScrollPosition(entry, hidden);
   }
 
-  private ChatMessage last() {
+  private Entry last() {
     return chat.entries().isEmpty() ? null : chat.entries().last();
   }
 
-  private ChatMessage above(ChatMessage entry) {
+  private Entry above(Entry entry) {
     return firstDrawn(chat.entries().headSet(entry, false).descendingSet());
   }
 
-  private ChatMessage below(ChatMessage entry) {
+  private Entry below(Entry entry) {
     return firstDrawn(chat.entries().tailSet(entry, false));
   }
 
-  private ChatMessage firstDrawn(Set<ChatMessage> entries) {
-    for (ChatMessage entry : entries) {
+  private Entry firstDrawn(Set<Entry> entries) {
+    for (Entry entry : entries) {
       if (isDrawn(entry)) {
         return entry;
       }
@@ -175,14 +174,14 @@ final class HistoryView {
   }
 
   /** Of undecrypted texts in a row, the last one stands for all. */
-  private boolean isDrawn(ChatMessage entry) {
-    ChatMessage next = entry.isUndecrypted() ? chat.entries().higher(entry) : null;
+  private boolean isDrawn(Entry entry) {
+    Entry next = entry.isUndecrypted() ? chat.entries().higher(entry) : null;
     return next == null || !next.isUndecrypted();
   }
 
-  private List<AttributedString> lines(ChatMessage entry) {
+  private List<AttributedString> lines(Entry entry) {
     List<AttributedString> lines = new ArrayList<>();
-    ChatMessage above = above(entry);
+    Entry above = above(entry);
     if (above == null && !chat.hasEarlier()) {
       lines.addAll(updates(0, entry.hlc()));
     }
@@ -221,13 +220,13 @@ final class HistoryView {
         && !(entry.content() instanceof Content.Timer)) {
       lines.add(new AttributedString(" ".repeat(INDENT) + state(entry), QUIET));
     }
-    ChatMessage below = below(entry);
+    Entry below = below(entry);
     lines.addAll(updates(entry.hlc(), below == null ? Long.MAX_VALUE : below.hlc()));
     return lines;
   }
 
-  private String undecrypted(ChatMessage last, ChatMessage above) {
-    Set<ChatMessage> row =
+  private String undecrypted(Entry last, Entry above) {
+    Set<Entry> row =
         above == null
             ? chat.entries().headSet(last, true)
             : chat.entries().subSet(above, false, last, true);
@@ -236,8 +235,15 @@ final class HistoryView {
 
   private List<AttributedString> updates(long after, long until) {
     return chat.updates(after, until).stream()
-        .map(update -> aside("· " + model.describe(update)))
+        .map(update -> aside("· " + describe(update)))
         .toList();
+  }
+
+  private String describe(GroupUpdate update) {
+    boolean isJoin = update.action() == GroupUpdate.Action.JOINED;
+    boolean isByOther = !(isJoin ? update.op().target() : update.actor()).equals(model.self);
+    return update.describe(
+        user -> isByOther && user.equals(model.self) ? "you" : model.names.of(user));
   }
 
   /** A line whose mark is left of the indent, where the text of a message cannot imitate it. */
@@ -246,7 +252,7 @@ final class HistoryView {
     return new AttributedString(Cells.fit(line, width).stripTrailing(), QUIET);
   }
 
-  private void addText(ChatMessage entry, List<AttributedString> lines) {
+  private void addText(Entry entry, List<AttributedString> lines) {
     int nameWidth = Math.min(24, width - INDENT - 2);
     String name = Cells.fit(model.names.of(entry.author()), nameWidth).stripTrailing();
     // Reserve the width of the name in the first line.
@@ -271,24 +277,26 @@ final class HistoryView {
     }
   }
 
-  private TextView text(ChatMessage entry, TextView view) {
+  private TextView text(Entry entry, TextView view) {
     if (entry.deletedBy() != null) {
-      view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
-      return view;
+      return view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
     }
     if (entry.content() instanceof Content.Text text) {
       view.add(text.text(), text.markup());
       if (!text.files().isEmpty()) {
-        view.append(ContentText.labels(text.files(), InteractiveModel.saveCommand(chat, entry)));
+        int number = chat.fileNumber(entry);
+        view.append(ContentText.labels(text.files(), number == 0 ? "" : "  /save " + number));
       }
     } else {
       view.add(ContentText.of(entry.content(), ""), Markup.NONE);
     }
-    ContentText.notes(entry, time -> disappearance(entry, time.atZone(zone))).forEach(view::note);
-    return view;
+    return view.note(entry.editedAt() == null ? "" : "(edited)")
+        .note(entry.disappearsAt() == null ? "" : "(disappears " + disappearance(entry) + ')')
+        .note(entry.remark().isEmpty() ? "" : '(' + entry.remark() + ')');
   }
 
-  private String disappearance(ChatMessage entry, ZonedDateTime time) {
+  private String disappearance(Entry entry) {
+    ZonedDateTime time = entry.disappearsAt().atZone(zone);
     if (time.getYear() != day(entry).getYear()) {
       return DATE_WITH_YEAR.format(time);
     }
@@ -296,7 +304,7 @@ final class HistoryView {
   }
 
   /** Their mark is left of the indent, like that of an {@link #aside}. */
-  private void addReactions(ChatMessage entry, List<AttributedString> lines) {
+  private void addReactions(Entry entry, List<AttributedString> lines) {
     for (AttributedString row : ReactionsView.lines(entry.reactions(), width - INDENT)) {
       lines.add(
           new AttributedStringBuilder()
@@ -307,12 +315,12 @@ final class HistoryView {
   }
 
   /** The delivery status of the user's last message. */
-  private String state(ChatMessage entry) {
+  private String state(Entry entry) {
     int copies = model.core.copies(entry);
     return model
         .core
         .receipt(chat, entry)
-        .map(read -> ContentText.of(read, time -> TIME.format(time.atZone(zone))))
+        .map(read -> read.time() == null ? "Read" : "Read " + TIME.format(read.time().atZone(zone)))
         .orElse(copies == 1 ? "Sent" : "On " + copies + " nodes");
   }
 
@@ -322,7 +330,7 @@ final class HistoryView {
     return new AttributedString(Cells.fit(line, width), style);
   }
 
-  private LocalDate day(ChatMessage entry) {
+  private LocalDate day(Entry entry) {
     return entry.time().atZone(zone).toLocalDate();
   }
 }

@@ -1,8 +1,7 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.cli.chat.text.ContentText;
-import dev.parley.client.content.Markup;
-import dev.parley.client.content.Mention;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Markdown.Block;
 import dev.parley.client.conversation.Markdown.Kind;
@@ -61,8 +60,11 @@ final class TextView {
   }
 
   /** Adds words that are not the author's, such as "(edited)". No text can have their style. */
-  void note(String words) {
-    addWords(words, QUIET);
+  TextView note(String words) {
+    if (!words.isEmpty()) {
+      addWords(words, QUIET);
+    }
+    return this;
   }
 
   private void addWords(String words, AttributedStyle style) {

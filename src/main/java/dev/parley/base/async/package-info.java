@@ -1,2 +1,0 @@
-/** Loops whose steps return futures of Vert.x. */
-package dev.parley.base.async;

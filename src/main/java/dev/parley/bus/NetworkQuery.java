@@ -1,0 +1,4 @@
+package dev.parley.bus;
+
+/** Asks for the {@link NetworkState}. */
+public record NetworkQuery() {}

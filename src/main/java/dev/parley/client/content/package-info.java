@@ -1,2 +1,0 @@
-/** What messages and identities say, and how that is encoded. */
-package dev.parley.client.content;

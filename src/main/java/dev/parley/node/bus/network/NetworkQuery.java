@@ -1,4 +1,0 @@
-package dev.parley.node.bus.network;
-
-/** Asks for the {@link NetworkState}. */
-public record NetworkQuery() {}

@@ -1,2 +1,0 @@
-/** Compresses responses quickly. */
-package dev.parley.node.http.gzip;
