@@ -46,6 +46,8 @@
     <jline.version>3.29.0</jline.version>
     <commonmark.version>0.27.0</commonmark.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- The last version that runs on JDK 17. -->
+    <errorprone.version>2.42.0</errorprone.version>
     <jmh.version>1.37</jmh.version>
 
     <!-- Which benchmarks `mvn test-compile exec:exec` runs: a regular expression, and options of JMH. -->
@@ -90,9 +92,13 @@
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-darwin</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
+
+    <!-- A program that uses a ChatClient adds this itself; ChatStorage tells it so. -->
+    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version><optional>true</optional></dependency>
 
     <!-- A program that embeds a node adds these itself; NodeLibraries tells it so. Micrometer brings HdrHistogram. -->
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version><optional>true</optional></dependency>
@@ -336,7 +342,7 @@
             <goals><goal>jar</goal></goals>
             <configuration>
               <classifier>libp2p</classifier>
-              <includes><include>dev/parley/base/**</include><include>dev/parley/netty/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
+              <includes><include>dev/parley/base/**</include><include>dev/parley/libp2p/**</include><include>META-INF/LICENSE</include></includes>
             </configuration>
           </execution>
           <!-- These two come after the phase package: `mvn install` makes them, and `mvn package` stays quick. -->
@@ -428,6 +434,14 @@
                     <exclude>librocksdbjni-linux-riscv64*</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>org/sqlite/native/*/x86/**</exclude>
+                    <exclude>org/sqlite/native/*/ppc64/**</exclude>
+                    <exclude>org/sqlite/native/*/riscv64/**</exclude>
+                  </excludes>
+                </filter>
               </filters>
             </configuration>
           </execution>
@@ -437,6 +451,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
+        <dependencies>
+          <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+          <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version></dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>scalar</id>
@@ -482,6 +500,36 @@
                   <fileset file="${project.build.directory}/parley.jar"/>
                 </concat>
                 <chmod file="${project.build.directory}/parley" perm="755"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Compiles the stable types once more, with NullAway. Alone: `mvn compile antrun:run@nullness`. -->
+            <id>nullness</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/nullness"/>
+                <mkdir dir="${project.build.directory}/nullness"/>
+                <javac srcdir="${project.build.sourceDirectory}" sourcepath="" destdir="${project.build.directory}/nullness"
+                       classpathref="maven.compile.classpath" includeantruntime="false" encoding="UTF-8" fork="true">
+                  <containsregexp expression="^@NullMarked$"/>
+                  <compilerarg line="-proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
+                  <compilerarg value="-processorpath"/>
+                  <compilerarg pathref="maven.plugin.classpath"/>
+                  <compilerarg value="-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED"/>
+                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED"/>
+                </javac>
               </target>
             </configuration>
           </execution>
@@ -686,8 +734,7 @@
                 <configuration>
                   <fork>true</fork>
                   <annotationProcessorPaths>
-                    <!-- The last version that runs on JDK 17. -->
-                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></path>
+                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                   </annotationProcessorPaths>
                   <compilerArgs combine.children="append">
                     <arg>-Xplugin:ErrorProne ${errorprone.style} ${errorprone.types} ${errorprone.intended}</arg>

@@ -408,12 +408,9 @@ test('the identity is published again when the node serves an older one', async 
   answers.set(`/identity/${address}`, old);
 
   tell('identity', JSON.stringify(old));
-  tell('message', JSON.stringify(await signed(stranger(), address, 'the end')));
 
-  await until(() => ada.requests.value.some(({ last }) => last), 'the message');
-  const again = await published();
-  assert.equal(again.blob, reset.blob);
-  assert.ok(again.ts > reset.ts);
+  await until(async () => (await published()).ts > reset.ts, 'the identity with a later time');
+  assert.equal((await published()).blob, reset.blob);
 });
 
 test('a key reset replaces an identity from a device whose clock is ahead', async () => {

@@ -108,7 +108,8 @@ describe('a blocked user', () => {
     await ada.open(group);
     await ben.groups.rename(group, 'Call me');
     const lines = () => ada.opened.value!.messages.value.map(({ author, content }) => `${author.name}/${content.type}`);
-    await until(() => lines().includes('Ben/title'), 'the new title');
+    await until(() => lines().includes('Ben/title'), 'the line');
+    await until(() => rowOf(ada, group)!.title === 'Call me', 'the new title');
 
     await ada.people.block(ben.me.value!.address);
 

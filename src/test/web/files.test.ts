@@ -1,11 +1,9 @@
 /** Files between browsers and a node. PARLEY_FILE_MB sets the size of the one whose connection breaks. */
 import assert from 'node:assert/strict';
 import { after, describe, test, type TestContext } from 'node:test';
-import { sha256 } from '@noble/hashes/sha2.js';
 import { signal } from '@preact/signals';
-import { hex, unhex } from 'engine/base/bytes';
+import { unhex } from 'engine/base/bytes';
 import { MAX_TEXT } from 'engine/protocol/content';
-import { newOutgoing } from 'engine/store/messages/outgoing';
 import { Api } from 'engine/sync/node/api';
 import { keySigner } from 'engine/protocol/signing';
 import { Database } from 'engine/store/database';
@@ -41,7 +39,6 @@ import {
   person,
   rowOf,
   say,
-  storedIn,
   texts,
 } from './people';
 import { until } from './wait.mjs';
@@ -262,40 +259,22 @@ describe('sending files', () => {
     assert.deepEqual(await heldBy(again), NOTHING_HELD);
   });
 
-  test('files of an earlier version are shown if the device holds them, and sent anew from the outbox', async () => {
-    const { ada, atBen, id } = await talk();
+  test('a file of an earlier version is shown as gone', async () => {
+    const { ada, id } = await talk();
     const author = addressOf(ada);
     await closeTabs(ada);
     const db = await Database.open(env, databaseOf(ada), () => undefined);
-    const hashOf = (text: string): string => hex(sha256(Buffer.from(text)));
-    const file = { hash: hashOf('unsent bytes'), name: 'old.txt', size: 12, width: 0, height: 0 };
-    const outgoing = newOutgoing(env, id, { text: 'unsent', file });
-    await db.change('outgoing', new Map([[outgoing.id, () => outgoing]]));
-    await db.withRows((await db.get('chat', id))!.number, async rows => {
-      for (const [at, text] of ['held', 'expired'].entries()) {
-        const item = `0251${'11'.repeat(32)}${hashOf(text)}00000004${'00'.repeat(12)}61`;
-        const stamp = { id: hashOf(text), author, ts: 1, hlc: `${at + 1}`, encrypted: true };
-        await rows.put({ ...stamp, type: 0, text, control: Buffer.from(item, 'hex').toString('base64') }, undefined);
-      }
-    });
-    await db.write(async ({ tx, cipher }) => {
-      for (const text of ['held', 'unsent bytes']) {
-        const sealed = cipher.sealBytes(cipher.slotOf(hashOf(text)), Buffer.from(text));
-        await tx.objectStore('files').add({ tag: cipher.tag('file', hashOf(text)), ...sealed });
-      }
-    });
+    const hash = '22'.repeat(32);
+    const item = `0251${'11'.repeat(32)}${hash}00000004${'00'.repeat(12)}61`;
+    const stamp = { id: hash, author, ts: 1, hlc: '1', encrypted: true };
+    await db.withRows((await db.get('chat', id))!.number, rows =>
+      rows.put({ ...stamp, type: 0, text: '', control: Buffer.from(item, 'hex').toString('base64') }, undefined),
+    );
     db.close();
 
-    const [again, chat] = await reloaded(ada, id);
+    const [, chat] = await reloaded(ada, id);
 
-    assert.equal(String(await loaded(await fileWith(atBen, 'unsent'))), 'unsent bytes');
-    assert.doesNotMatch(await storedIn(again), /unsent bytes/);
-    assert.equal(String(await loaded(chat.file(hashOf('held'), 0))), 'held');
-    assert.deepEqual(await settled(chat.file(hashOf('expired'), 0)), { state: 'failed', reason: 'gone' });
-    await say(chat);
-    await again.files.clear(id);
-    assert.deepEqual(await again.files.usage(), { total: 0, chats: [] });
-    assert.doesNotMatch(await storedIn(again), /^file /m);
+    assert.deepEqual(await settled(chat.file(hash, 0)), { state: 'failed', reason: 'gone' });
   });
 });
 

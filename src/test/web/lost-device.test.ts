@@ -108,6 +108,10 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
     dora.blocked.value.map(({ name }) => name),
     ['Ada'],
   );
+  await until(
+    () => rowOf(dora, own)?.role === 'admin' && rowOf(dora, other)?.awaitsAdmin,
+    'her standing in both groups',
+  );
   const { waiting, created } = await dora.lostDevice.leftToDo();
   assert.deepEqual([waiting.map(({ id }) => id), created.map(({ id }) => id)], [[other], [own]]);
 
@@ -369,6 +373,7 @@ test('after a lock-out the owner sees whom the thief has let in', async () => {
 
   await lockOut(nia);
 
+  await until(() => rowOf(nia, group)?.role === 'admin', 'her standing in the group');
   const { added } = await nia.lostDevice.leftToDo();
   assert.deepEqual(
     added.map(({ person, role, chat }) => [person.address, role, chat?.id]),

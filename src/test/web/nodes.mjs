@@ -41,7 +41,7 @@ export async function parleyWith({ input = '', variables = {} }, ...words) {
 
 export const parley = (...words) => parleyWith({}, ...words);
 
-const connectToSharedJvm = () => connect(Number(process.env.TEST_NODE_SERVER), '127.0.0.1').setNoDelay();
+export const connectToSharedJvm = () => connect(Number(process.env.TEST_NODE_SERVER), '127.0.0.1').setNoDelay();
 
 /** Like `parleyWith`, but in the JVM of the nodes, which saves a second or two. Paths must be absolute. */
 export async function quickCommand(words, variables = {}) {

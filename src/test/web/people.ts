@@ -165,7 +165,7 @@ export async function copyOf(name: string) {
   const tx = db.transaction([...db.objectStoreNames]);
   const [file, ...stores] = await Promise.all([
     tx.objectStore('keyFile').get('current'),
-    ...['documents', 'messages', 'changes', 'files'].map(store => tx.objectStore(store).getAll()),
+    ...['documents', 'messages', 'changes'].map(store => tx.objectStore(store).getAll()),
   ]);
   db.close();
   return { rows: stores.flat(), cipher: new RowCipher(random, openVault, new Uint8Array(await file.arrayBuffer())) };

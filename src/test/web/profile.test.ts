@@ -79,6 +79,8 @@ test('a group says who is typing, and who has changed or removed its picture', a
   const group = await ada.groups.create('group', 'Tea', [addressOf(ben)]);
   const atBen = await openGroup(ben, group);
   await say(atBen, 'hello');
+  // A text that arrives while the chat is opening leaves it unknown whether there are earlier ones.
+  await until(() => rowOf(ada, group)?.last?.content.type === 'text', 'the text');
   const atAda = await openGroup(ada, group);
   atAda.typed();
   await until(() => atBen.typing.value[0]?.address === addressOf(ada), 'that Ada is typing');
@@ -111,8 +113,8 @@ test('a new picture and name show with the next message, also in a group', async
   await ada.account.rename('Ada F');
   environmentOf(ben).aheadMs = FRESH_MS;
   await say(atAda, 'look');
-  await until(() => rowOf(ben, group)?.last?.author.picture === URL, 'the picture');
-  assert.equal(rowOf(ben, group)!.last!.author.name, 'Ada F');
+  await until(() => rowOf(ben, group)?.last?.author.name === 'Ada F', 'the new name');
+  await until(() => rowOf(ben, group)!.last!.author.picture === URL, 'the picture');
 });
 
 test('a recreated group keeps its picture and its timer', async () => {

@@ -3,12 +3,15 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { effect } from '@preact/signals';
+import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
 import * as deeds from './histories/deeds';
-import type { Device } from './histories/device';
+import { type Device, type Kind, KINDS } from './histories/device';
 import { BrokenPromise, endRound, inWorld, judge, judgeAfterRestart } from './histories/judge';
 import type { Room } from './histories/record';
+import type { Tab } from './histories/tab';
 import type { Verdict } from './histories/verdict';
+import { viewOf } from './histories/view';
 import { badGateway, type Filter, killBeforeAnswer, loseAnswer, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
 import type { Node } from './nodes.mjs';
@@ -16,6 +19,8 @@ import { until } from './wait.mjs';
 
 interface Cast {
   readonly world: World;
+  /** Of all devices. */
+  readonly kind: Kind;
   readonly a: Node;
   /** Only with two nodes. Ben uses it, the others use `a`. */
   readonly b: Node;
@@ -26,18 +31,34 @@ interface Cast {
   readonly club: Room;
 }
 
-function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>): void {
-  test(name, () =>
+function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>, kind: Kind = 'page'): void {
+  test(kind === 'page' ? name : `Java: ${name}`, () =>
     inWorld('story', nodes, async world => {
-      const [ada, ben, cem] = (await deeds.found(world, ['Ada', 'Ben', 'Cem'])) as [Device, Device, Device];
+      const [ada, ben, cem] = (await deeds.found(world, { Ada: kind, Ben: kind, Cem: kind })) as [
+        Device,
+        Device,
+        Device,
+      ];
+      if (nodes === 2 && kind === 'Java') {
+        // The Java client asks for the other nodes once an hour, and at its join B may not have had a URL yet.
+        await world.clock.skip(61 * MINUTE);
+        await world.settle();
+      }
       const club = (await deeds.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
       await deeds.makeLink(ada, club);
       await endRound(world);
       const [a, b] = world.servers.nodes as [Node, Node];
-      await tell({ world, a, b, ada, ben, cem, club });
+      await tell({ world, kind, a, b, ada, ben, cem, club });
     }),
   );
 }
+
+/** Tells a story once with the page, and once with the Java client. */
+function storyOfBoth(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>): void {
+  for (const kind of KINDS) story(name, nodes, tell, kind);
+}
+
+const tabOf = (device: Device) => device.app as Tab;
 
 /** Writes a text, and lets it get as far as it can. */
 async function say(...args: Parameters<typeof deeds.write>) {
@@ -52,9 +73,9 @@ const shown = ({ views }: Verdict, device: Device, room: Room): string[] =>
     .find(view => view.device === device && view.room === room)!
     .messages.flatMap(({ content }) => (content.type === 'text' ? content.text : content.type === 'closed' ? '?' : []));
 
-story('a restore undoes no removal, and the admin can go on changing the group', 1, async cast => {
+storyOfBoth('a restore undoes no removal, and the admin can go on changing the group', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
-  const dora = (await deeds.newcomer(world, 'Dora', a, club))!;
+  const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
   await endRound(world);
   await world.servers.backUp(a);
   ben.setOnline(false);
@@ -87,7 +108,7 @@ async function restoreWhileBenIsAway({ world, a, ada, ben, cem, club }: Cast) {
   return { saved, lost };
 }
 
-story('a text, its file, a delete and a new group come back after a restore', 1, async cast => {
+storyOfBoth('a text, its file, a delete and a new group come back after a restore', 1, async cast => {
   await restoreWhileBenIsAway(cast);
   const verdict = await judgeAfterRestart(cast.world);
   assert.deepEqual(shown(verdict, cast.ben, cast.club), ['t2', 't3', 't4']);
@@ -102,9 +123,9 @@ const SABOTAGE: Record<string, { misses: 'saved' | 'lost'; filter: Filter }> = {
   },
   comparing: {
     misses: 'saved',
-    async filter({ line, tab }, pass) {
+    async filter({ line, app }, pass) {
       const answer = await pass();
-      if (line !== 'GET /events' || tab.device.person.name !== 'Ben') return answer;
+      if (line !== 'GET /events' || app.device.person.name !== 'Ben') return answer;
       const withoutResync = new TransformStream<Uint8Array, Uint8Array>({
         transform: (chunk, out) => out.enqueue(Buffer.from(Buffer.from(chunk).toString().replace('resync', 'unknown'))),
       });
@@ -129,18 +150,17 @@ story('who joined after the backup comes back by her link or by an admin, and wa
   const { world, a, ada, ben, cem, club } = cast;
   for (const device of [ben, cem]) device.setOnline(false);
   await world.servers.backUp(a);
-  const dora = (await deeds.newcomer(world, 'Dora', a, club))!;
+  const dora = (await deeds.newcomer(world, 'Dora', 'page', a, club))!;
   await world.settle();
   dora.setOnline(false);
   // Only Ada and Eli know of this link.
   await deeds.makeLink(ada, club);
-  const eli = (await deeds.newcomer(world, 'Eli', a, club))!;
+  const eli = (await deeds.newcomer(world, 'Eli', 'page', a, club))!;
   await say(eli, club);
   const told = new Set<string>();
-  for (const { parley, person } of [dora, eli])
+  for (const { app, person } of [dora, eli])
     effect(() => {
-      for (const problem of parley.problems.value)
-        if (problem.code === 'not_invited' && problem.removed) told.add(person.name);
+      for (const problem of app.problems) if (problem.code === 'not_invited' && problem.removed) told.add(person.name);
     });
   ada.setOnline(false);
   await world.servers.restore(a);
@@ -148,7 +168,7 @@ story('who joined after the backup comes back by her link or by an admin, and wa
   await world.settle();
 
   assert.ok(dora.isLive);
-  assert.deepEqual(eli.parley.problems.value, [{ code: 'not_invited', lost: true }]);
+  assert.deepEqual(eli.app.problems, [{ code: 'not_invited', lost: true }]);
   eli.trap(/^POST \/join/, Infinity, badGateway);
   ada.setOnline(true);
   await world.settle();
@@ -157,7 +177,7 @@ story('who joined after the backup comes back by her link or by an admin, and wa
   assert.deepEqual([...told], []);
 });
 
-story('a member who was added again is not fooled by a backup from when he was out', 1, async cast => {
+storyOfBoth('a member who was added again is not fooled by a backup from when he was out', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
   await deeds.leave(ben, club);
   await world.servers.backUp(a);
@@ -171,11 +191,11 @@ story('a member who was added again is not fooled by a backup from when he was o
   await deeds.write(ben, club);
   await say(cem, club);
 
-  assert.ok(ben.rowOf(club)!.joinLost);
+  if (cast.kind === 'page') assert.ok(tabOf(ben).rowOf(club.id)!.joinLost);
   assert.deepEqual(shown(await judge(world), ben, club).sort(), ['t1', 't2', 't3']);
 });
 
-story('a member who is added again hands back what was lost while he was out', 1, async cast => {
+storyOfBoth('a member who is added again hands back what was lost while he was out', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
   cem.setOnline(false);
   await world.servers.backUp(a);
@@ -192,7 +212,7 @@ story('a member who is added again hands back what was lost while he was out', 1
   assert.deepEqual(shown(await judge(world), cem, club), [name]);
 });
 
-story('a delete reaches a member who was out for a moment', 1, async ({ world, ada, ben, club }) => {
+storyOfBoth('a delete reaches a member who was out for a moment', 1, async ({ world, ada, ben, club }) => {
   const code = await say(ada, club);
   await deeds.leave(ben, club);
   await deeds.erase(ada, code);
@@ -203,19 +223,19 @@ story('a delete reaches a member who was out for a moment', 1, async ({ world, a
 
 story('a newcomer reads and writes although requests for keys fail', 1, async ({ world, a, ada, club }) => {
   for (const [name, fault] of Object.entries({ Dora: badGateway, Eli: loseAnswer, Fay: killBeforeAnswer })) {
-    const device = (await deeds.newcomer(world, name, a, club, one => one.trap(/^PUT \/identity/, 1, fault)))!;
+    const device = (await deeds.newcomer(world, name, 'page', a, club, one => one.trap(/^PUT \/identity/, 1, fault)))!;
     ada.trap(/^(GET|POST) \/identit/, 2, badGateway);
     await world.settle();
     await deeds.write(ada, club);
     await device.recover();
-    await deeds.write(device, club);
+    await say(device, club);
   }
   assert.equal((await judge(world)).exceptions.size, 0);
 });
 
-story('a device that is killed while 30 texts arrive has them in order, and unread', 1, async cast => {
+storyOfBoth('a device that is killed while 30 texts arrive has them in order, and unread', 1, async cast => {
   const { world, ada, ben, club } = cast;
-  ben.writesToLive = 10;
+  ben.killAtWrite(10);
   for (let i = 0; i < 30; i++) await deeds.write(ada, club);
   await world.settle();
   assert.ok(!ben.isRunning);
@@ -233,17 +253,17 @@ story('a group with 1 000 ops does not delay a text', 1, async ({ world, ada, be
     return released.then(pass);
   });
   const crowd = Array.from({ length: 998 }, () => `0x${randomBytes(20).toString('hex')}`);
-  const id = await cem.parley.groups.create('group', 'Crowd', [...crowd, ben.person.address]);
+  const id = await cem.app.createGroup('Crowd', [...crowd, ben.person.address], false);
   await until(() => isHeld, 'the request for the ops');
 
   const { name } = (await deeds.write(ada, club))!;
-  await until(() => deeds.nameIn(ben.rowOf(club)!.last!) === name, 'the text');
+  await until(() => nameIn(ben.rowOf(club)!.last!) === name, 'the text');
   release();
   await world.settle();
   assert.equal(ben.rowOf({ ...club, id })?.title, 'Crowd');
 });
 
-story('a text that a node takes away unanswered is shown once, and its changes apply', 2, async cast => {
+storyOfBoth('a text that a node takes away unanswered is shown once, and its changes apply', 2, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
   await deeds.rename(ada, club);
   await say(cem, club);
@@ -265,7 +285,7 @@ story('a text that a node takes away unanswered is shown once, and its changes a
   assert.deepEqual(shown(await judge(world), ada, club), ['t1']);
 });
 
-story('a text and a delete that are three days late arrive without scrolling', 2, async cast => {
+storyOfBoth('a text and a delete that are three days late arrive without scrolling', 2, async cast => {
   const { world, a, b, ada, ben, cem, club } = cast;
   const regretted = await say(ada, club);
   cem.setOnline(false);
@@ -278,7 +298,7 @@ story('a text and a delete that are three days late arrive without scrolling', 2
   await world.clock.skip(3 * 24 * 60 * MINUTE);
   await cem.recover();
   await say(ben, club);
-  await deeds.readAll(cem, club);
+  await cem.app.markRead(club.id);
   await world.settle();
   // So no event of the other node tells Cem.
   cem.setOnline(false);
@@ -291,7 +311,7 @@ story('a text and a delete that are three days late arrive without scrolling', 2
   assert.equal(cem.rowOf(club)!.unread, 1);
   const chat = (await deeds.enter(cem, club))!;
   assert.deepEqual(
-    chat.messages.value.flatMap(message => (deeds.nameIn(message) ? [[deeds.nameIn(message), message.late]] : [])),
+    chat.messages.flatMap(message => (nameIn(message) ? [[nameIn(message), message.late]] : [])),
     [
       [late.name, true],
       ['t3', undefined],
@@ -299,26 +319,26 @@ story('a text and a delete that are three days late arrive without scrolling', 2
   );
 });
 
-story('all hide what a member wrote on one side of a split after his removal on the other', 2, async cast => {
+storyOfBoth('all hide what a member wrote on one side of a split after his removal on the other', 2, async cast => {
   const { world, a, b, ada, ben, cem, club } = cast;
-  const laptop = (await deeds.anotherDevice(cem, b))!;
+  const laptop = (await deeds.anotherDevice(cem, cast.kind, b))!;
   await endRound(world);
   await world.servers.isolate(a);
   await deeds.remove(ada, club, ben.person);
   const { name } = await say(ben, club);
-  assert.equal(deeds.nameIn(laptop.rowOf(club)!.last!), name);
+  assert.equal(nameIn((await viewOf(laptop, club)).row!.last!), name);
 
   const verdict = await judgeAfterRestart(world);
   assert.deepEqual(verdict.exceptions, new Map([['its author was no member', new Set([name])]]));
 });
 
-story(
+storyOfBoth(
   'who joins across a split reads the shared texts of the other side, and sees that there are more',
   2,
   async cast => {
     const { world, a, b, ada, ben, cem, club } = cast;
     const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], true))!;
-    const laptop = (await deeds.anotherDevice(cem, b))!;
+    const laptop = (await deeds.anotherDevice(cem, cast.kind, b))!;
     await deeds.leave(cem, club);
     await endRound(world);
     await world.servers.isolate(a);

@@ -12,9 +12,8 @@ test('two people exchange encrypted messages live', async () => {
   await chat.send({ text: 'hello, wörld 👋' });
 
   await until(() => ben.requests.value[0]?.last, 'the message');
-  const [request] = ben.requests.value;
-  assert.equal(request!.peer!.name, 'Ada');
-  assert.deepEqual(request!.last!.content, { type: 'text', text: 'hello, wörld 👋' });
+  assert.deepEqual(ben.requests.value[0]!.last!.content, { type: 'text', text: 'hello, wörld 👋' });
+  await until(() => ben.requests.value[0]!.peer!.name === 'Ada', 'the name');
 
   const answer = await dialog(ben, ada);
   assert.deepEqual(texts(answer), ['hello, wörld 👋']);

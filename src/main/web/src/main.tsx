@@ -1,4 +1,4 @@
-import { openParley } from './engine';
+import { openParley, OutdatedDatabase } from './engine';
 import { show, showFailure } from './ui/app';
 import { pageEnvironment, reportUnexpected, watchErrors } from './ui/shared/errors';
 
@@ -9,5 +9,5 @@ try {
   show(await openParley(pageEnvironment), root);
 } catch (error) {
   reportUnexpected(error);
-  showFailure(root);
+  showFailure(root, error instanceof OutdatedDatabase);
 }

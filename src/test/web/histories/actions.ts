@@ -1,7 +1,8 @@
 /** What people do in a random history. A new feature adds a row here, its deed, and its check in `verdict.ts`. */
 import { sizeOf } from '../size.mjs';
+import { nameIn } from './app';
 import * as deeds from './deeds';
-import type { Device } from './device';
+import { type Device, KINDS } from './device';
 import type { Dice, Table } from './dice';
 import type { Person, Room, Text } from './record';
 import { loseAnswer } from './wire';
@@ -43,8 +44,8 @@ const inChat =
 /** Acts on one of the newest texts that a device shows. */
 const onText = (act: (device: Device, text: Text, dice: Dice) => Promise<unknown>, isOwn?: boolean): Step =>
   inChat(async (device, room, dice) => {
-    const shown = (await deeds.enter(device, room))?.messages.value ?? [];
-    const names = shown.filter(({ own }) => own === (isOwn ?? own)).flatMap(message => deeds.nameIn(message) ?? []);
+    const shown = (await deeds.enter(device, room))?.messages ?? [];
+    const names = shown.filter(({ own }) => own === (isOwn ?? own)).flatMap(message => nameIn(message) ?? []);
     const name = dice.pick(names.slice(-6));
     if (name) await act(device, device.world.record.texts.get(name)!, dice);
   });
@@ -56,7 +57,7 @@ const asAdmin =
     const room = dice.pick(groupsIn(world))!;
     const device = dice.pick(room.admin!.devices.filter(one => one.isLive));
     const chat = device && (await deeds.enter(device, room));
-    const isShown = ({ address }: Person) => chat!.members.value.some(({ person }) => person.address === address);
+    const isShown = ({ address }: Person) => chat!.members.includes(address);
     if (chat)
       await act(
         device,
@@ -112,8 +113,13 @@ export const ACTIONS: Table<Step> = {
       // Only a link of the network's admin lets a stranger in.
       const room = groupsIn(world).find(({ admin, link }) => link && admin === world.record.people[0]);
       if (!name || world.devices.length >= MAX_DEVICES) return;
-      await deeds.newcomer(world, name, dice.pick(reachableIn(world))!, dice.pick([room, undefined]), device =>
-        device.trap(/^POST \/join|^PUT \/identity/, dice.below(3), loseAnswer),
+      await deeds.newcomer(
+        world,
+        name,
+        dice.pick(KINDS)!,
+        dice.pick(reachableIn(world))!,
+        dice.pick([room, undefined]),
+        device => device.trap(/^POST \/join|^PUT \/identity/, dice.below(3), loseAnswer),
       );
     },
   ],
@@ -130,7 +136,7 @@ export const ACTIONS: Table<Step> = {
     async (world, dice) => {
       const person = dice.pick(colleaguesIn(world).filter(({ devices }) => devices.length < 2));
       if (person && world.devices.length < MAX_DEVICES)
-        await deeds.anotherDevice(person.devices[0]!, dice.pick(reachableIn(world))!);
+        await deeds.anotherDevice(person.devices[0]!, dice.pick(KINDS)!, dice.pick(reachableIn(world))!);
     },
   ],
   'new group': [

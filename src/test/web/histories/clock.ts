@@ -2,6 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Cancel } from 'engine/base/environment';
 import { WAIT_MS } from '../wait.mjs';
+import type { Jvm } from './jvm';
 
 export const SECOND = 1_000;
 export const MINUTE = 60 * SECOND;
@@ -20,7 +21,10 @@ export class Clock {
   private begun = 0;
   private ended = 0;
 
-  constructor(private readonly moveNodes: (aheadMs: number) => Promise<unknown>) {}
+  constructor(
+    private readonly jvm: Jvm,
+    private readonly moveNodes: (aheadMs: number) => Promise<unknown>,
+  ) {}
 
   now = (): number => Date.now() + this.aheadMs;
 
@@ -49,20 +53,21 @@ export class Clock {
     return () => void this.ended++;
   }
 
-  /** Resolves when no device has a request or a transaction running, or when `isEnough`. */
+  /** Resolves when no device has a request, a transaction or other work running, or when `isEnough`. */
   async quiet(isEnough = () => false): Promise<void> {
     const deadline = performance.now() + WAIT_MS;
     for (let before = -1; before !== this.begun && !isEnough();) {
       if (performance.now() > deadline) throw new Error('the devices never come to rest');
       before = this.ended;
       await pause(POLL_MS);
+      if (await this.jvm.isBusy()) before = -1;
       await new Promise(setImmediate);
     }
   }
 
   /** Moves the clocks of all nodes and devices, and runs the timers that are due then. */
   async skip(ms: number): Promise<void> {
-    await this.moveNodes(this.aheadMs + ms);
+    await Promise.all([this.moveNodes(this.aheadMs + ms), this.jvm.setClock(this.aheadMs + ms)]);
     this.aheadMs += ms;
     this.onSkip.forEach(listener => listener());
     await new Promise(setImmediate);

@@ -1,10 +1,17 @@
-/** A browser of a person, with its disk, its clock and its way to the nodes. */
-import type { Conversation, Parley } from 'model';
+/** A device of a person, with its disk, its clock and its way to the nodes. */
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Node } from '../nodes.mjs';
+import type { App, Row, Shown } from './app';
+import { JavaClient } from './java-client';
 import type { Person, Room } from './record';
 import { Tab } from './tab';
 import { type Filter, type Request, send } from './wire';
 import type { World } from './world';
+
+/** The programs that a device can run. */
+export const KINDS = ['page', 'Java'] as const;
+export type Kind = (typeof KINDS)[number];
 
 export class Device {
   readonly name: string;
@@ -12,9 +19,14 @@ export class Device {
   readonly round: number;
   /** The names of the texts that its user has read in earlier rounds. */
   readonly read = new Set<string>();
+  /** The disk of the Java client. */
+  readonly folder: string;
+  /** The disk of the page. */
   readonly disk = new IDBFactory();
   readonly locks = new Map<string, Promise<unknown>>();
-  tabs: Tab[] = [];
+  /** The texts of which the Java client has said that it gives them up. */
+  readonly refused: (Shown & { readonly chat: string })[] = [];
+  apps: App[] = [];
   isOnline = true;
   /** How far its clock is ahead. */
   clockErrorMs = 0;
@@ -27,55 +39,59 @@ export class Device {
     readonly world: World,
     readonly person: Person,
     readonly home: Node,
+    readonly kind: Kind,
   ) {
     this.round = world.record.round;
-    this.name = `${person.name}'s ${['phone', 'laptop', 'tablet'][person.devices.length]}`;
+    const model = ['phone', 'laptop', 'tablet'][person.devices.length];
+    this.name = `${person.name}'s ${kind === 'Java' ? 'Java ' : ''}${model}`;
+    this.folder = mkdtempSync(join(world.servers.folder, 'device-'));
   }
 
-  /** The tab that its user looks at. */
-  get tab(): Tab {
-    return this.tabs.at(-1)!;
-  }
-
-  get parley(): Parley {
-    return this.tab.parley;
+  /** The one that its user looks at. */
+  get app(): App {
+    return this.apps.at(-1)!;
   }
 
   get isRunning(): boolean {
-    return this.tabs.length > 0;
+    return this.apps.length > 0;
   }
 
   get isLive(): boolean {
-    return this.isRunning && this.isOnline && this.parley.connection.value.state === 'live';
+    return this.isRunning && this.isOnline && this.app.connection === 'live';
   }
 
   /** The node that it uses now. */
   get node(): Node {
-    return this.world.servers.at(this.parley.connection.value.elsewhere?.url ?? this.home.url);
+    return this.world.servers.at(this.app.nodeUrl ?? this.home.url);
   }
 
-  rowOf({ id }: Room): Conversation | undefined {
-    const { conversations, archived, requests } = this.parley;
-    return [...conversations.value, ...archived.value, ...requests.value].find(chat => chat.id === id);
+  rowOf({ id }: Room): Row | undefined {
+    return this.app.rowOf(id);
   }
 
-  async openTab(): Promise<void> {
-    const tab = new Tab(this);
-    this.tabs.push(tab);
-    await tab.open();
+  /** Starts its program, or opens another tab. */
+  async start(): Promise<void> {
+    const app = this.kind === 'Java' ? new JavaClient(this) : new Tab(this);
+    this.apps.push(app);
+    await app.start();
   }
 
   kill(): void {
     this.writesToLive = 0;
     this.world.trace(`${this.name} is dead`);
-    this.tabs.forEach(tab => tab.kill());
+    this.apps.forEach(app => app.kill());
+  }
+
+  killAtWrite(count: number): number {
+    if (this.app instanceof JavaClient) this.app.killAtWrite(count);
+    return (this.writesToLive = count);
   }
 
   setOnline(isOnline: boolean): void {
     this.isOnline = isOnline;
-    for (const { onOnline, streams } of this.tabs) {
-      if (isOnline) onOnline.forEach(listener => listener());
-      else streams.forEach(stream => stream.cut());
+    for (const app of this.apps) {
+      if (isOnline) app.wentOnline();
+      else app.streams.forEach(stream => stream.cut());
     }
   }
 
@@ -83,16 +99,17 @@ export class Device {
     // With such a clock it erases what will disappear by then.
     const { world } = this;
     world.furthestTime = Math.max(world.furthestTime, world.clock.now() + this.clockErrorMs);
+    if (this.app instanceof JavaClient) this.app.setClockError(ms);
     return (this.clockErrorMs = ms);
   }
 
   /** Ends its faults. */
   async recover(): Promise<void> {
     this.setClockError(0);
-    this.writesToLive = 0;
+    this.killAtWrite(0);
     this.filters = [];
     if (!this.isOnline) this.setOnline(true);
-    if (!this.isRunning) await this.openTab();
+    if (!this.isRunning) await this.start();
   }
 
   /** Lets `filter` take the next `count` requests that match, such as `POST /join`. */
@@ -100,8 +117,8 @@ export class Device {
     this.filters.push((request, pass) => (matching.test(request.line) && count-- > 0 ? filter(request, pass) : pass()));
   }
 
-  fetch(tab: Tab, url: string, init: RequestInit): Promise<Response> {
-    const request: Request = { tab, url, init, line: `${init.method ?? 'GET'} ${new URL(url).pathname}` };
+  fetch(app: App, url: string, init: RequestInit): Promise<Response> {
+    const request: Request = { app, url, init, line: `${init.method ?? 'GET'} ${new URL(url).pathname}` };
     if (!this.isOnline || !this.world.servers.isReachable(this.world.servers.at(url)))
       return Promise.reject(new TypeError('fetch failed'));
     const filters = [...this.world.filters, ...this.filters];

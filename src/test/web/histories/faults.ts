@@ -23,7 +23,7 @@ export const DEVICE_FAULTS: Table<Step> = {
   killed: [2, ofDevice(device => (device.kill(), 'is killed'))],
   'killed while it stores': [
     3,
-    ofDevice((device, dice) => `will be killed at its write number ${(device.writesToLive = 1 + dice.below(20))}`),
+    ofDevice((device, dice) => `will be killed at its write number ${device.killAtWrite(1 + dice.below(20))}`),
   ],
   'killed before an answer': [
     2,
@@ -54,8 +54,9 @@ export const DEVICE_FAULTS: Table<Step> = {
   'two tabs': [
     3,
     ofDevice(async device => {
-      if (device.tabs.length > 1) return (device.tabs[0]!.kill(), 'loses its first tab');
-      await device.openTab();
+      if (device.kind === 'Java') return (device.kill(), await device.start(), 'is killed, and starts again at once');
+      if (device.apps.length > 1) return (device.apps[0]!.kill(), 'loses its first tab');
+      await device.start();
       return 'opens a second tab';
     }),
   ],

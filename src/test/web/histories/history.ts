@@ -17,11 +17,17 @@ const STORMY = {
 /** Every third seed has a lone node. */
 export const nodesOf = (seed: number): number => [3, 1, 2][seed % 3]!;
 
-async function setUp(world: World): Promise<void> {
+/** The first devices in even and in odd seeds. Ada's second device is of the other kind. */
+const FOUNDERS = [
+  { Ada: 'page', Ben: 'Java', Cem: 'page', Dora: 'page' },
+  { Ada: 'Java', Ben: 'page', Cem: 'Java', Dora: 'page' },
+] as const;
+
+async function setUp(world: World, seed: number): Promise<void> {
   const { nodes } = world.servers;
-  const [ada, ben] = await found(world, ['Ada', 'Ben', 'Cem', 'Dora']);
+  const [ada, ben] = await found(world, FOUNDERS[seed % 2]!);
   const [, , cem, dora] = world.record.people;
-  await anotherDevice(ada!, nodes.at(-1)!);
+  await anotherDevice(ada!, ada!.kind === 'page' ? 'Java' : 'page', nodes.at(-1)!);
   await makeLink(ada!, (await createGroup(ada!, 'Club', [ben!.person, cem!], true))!);
   await makeLink(ben!, (await createGroup(ben!, 'Board', [ada!.person, cem!, dora!], false))!);
   await dialogOf(ada!.person, dora!);
@@ -33,7 +39,7 @@ async function setUp(world: World): Promise<void> {
 export const runHistory = (seed: number, rounds: number) =>
   inWorld(`seed-${seed}`, nodesOf(seed), async world => {
     const faults = { ...DEVICE_FAULTS, ...NODE_FAULTS, ...(nodesOf(seed) > 1 && NETWORK_FAULTS) };
-    await setUp(world);
+    await setUp(world, seed);
     for (let round = 1; round <= rounds; round++) {
       if (round > 1) await endRound(world);
       for (let step = 0; step < STEPS_IN_A_ROUND; step++) {

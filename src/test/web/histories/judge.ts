@@ -2,7 +2,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MINUTE } from './clock';
-import { readAll } from './deeds';
 import { ENGINE } from './engine';
 import { type Finding, type Verdict, verdictOn } from './verdict';
 import { World } from './world';
@@ -61,10 +60,7 @@ export async function judge(world: World): Promise<Verdict> {
 export async function endRound(world: World): Promise<void> {
   const { members, views } = await judge(world);
   world.tell('all devices show what they should');
-  for (const { device, room } of views.filter(({ row }) => row?.unread)) {
-    await readAll(device, room);
-    device.parley.chats.markRead(room.id);
-  }
+  for (const { device, room } of views.filter(({ row }) => row?.unread)) await device.app.markRead(room.id);
   for (const { device, texts } of views) for (const name of texts.keys()) device.read.add(name);
   await world.rest();
   world.record.round++;

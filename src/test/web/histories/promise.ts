@@ -12,6 +12,7 @@ export type Excuse =
   | 'it has disappeared'
   | 'its author was no member'
   | 'the nodes have lost it, and its author is out'
+  | 'the nodes have lost its file, and Java keeps no copy'
   | 'its writer did not know of the reader';
 
 export const isSent = ({ delivery }: { delivery?: { state: string; change?: string } }): boolean =>
@@ -49,6 +50,11 @@ export class Promised {
       !this.needed(deed).every(person => this.members.has(person)) &&
       this.record.mayBeLost(deed, this.world.servers.nodes, 'stamps' in deed ? deed.stamps : [])
     );
+  }
+
+  /** The Java client does not keep the bytes of a file, so it cannot upload them again. */
+  mayLackFile(text: Text): boolean {
+    return text.device.kind === 'Java' && this.record.mayBeLost(text, this.world.servers.nodes);
   }
 
   private mayDisappear({ disappears, hadTimer }: Text): boolean {

@@ -19,7 +19,8 @@ export class Servers {
   /** They reach nobody, so they might as well be off. */
   private readonly down = new Set<Node>();
   private readonly backups = new Map<Node, { folder: string; since: Moment }>();
-  private readonly folder = mkdtempSync(join(directory, 'history-'));
+  /** For the files of the nodes and the devices. */
+  readonly folder = mkdtempSync(join(directory, 'history-'));
 
   constructor(
     private readonly world: World,
@@ -44,7 +45,7 @@ export class Servers {
   }
 
   at(url: string): Node {
-    return this.nodes.find(node => url.startsWith(node.url))!;
+    return this.nodes.find(node => `${url}/`.startsWith(node.url))!;
   }
 
   isReachable(node: Node): boolean {
@@ -67,7 +68,7 @@ export class Servers {
     this.world.tell(`node ${node.name} goes away`);
     this.down.add(node);
     this.isolated.add(node);
-    for (const { streams } of this.world.devices.flatMap(device => device.tabs))
+    for (const { streams } of this.world.devices.flatMap(device => device.apps))
       streams.forEach(stream => stream.node === node.name && stream.cut());
     await this.link(node);
   }

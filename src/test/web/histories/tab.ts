@@ -1,25 +1,35 @@
-/** A tab with the page's engine. It can be killed at any moment: then nothing that it waits for ever happens. */
+/** A tab with the page's engine. */
 import type { Environment } from 'engine/base/environment';
-import type { Parley } from 'model';
+import type { Address, ChatId, Conversation, Message, MessageId, Parley } from 'model';
 import { random } from '../environment';
-import type { Device } from './device';
+import { until } from '../wait.mjs';
+import { App, type OpenChat, type WholeChat } from './app';
 import { engineWith } from './engine';
 
-const never = () => new Promise<never>(() => undefined);
+const MAX_PAGES = 200;
 
-export class Tab {
+export class Tab extends App {
   parley!: Parley;
-  isDead = false;
-  readonly onOnline: (() => void)[] = [];
-  /** The event streams, which end with the tab. */
-  readonly streams = new Set<{ node: string; cut(): void }>();
+  private readonly onOnline: (() => void)[] = [];
   private readonly channels = new Set<{ name: string; onmessage?: (event: object) => void }>();
-  private die!: () => void;
-  private readonly death = new Promise<undefined>(resolve => (this.die = () => resolve(undefined)));
 
-  constructor(readonly device: Device) {}
+  get connection() {
+    return this.parley.connection.value.state;
+  }
 
-  async open(): Promise<void> {
+  get nodeUrl() {
+    return this.parley.connection.value.elsewhere?.url;
+  }
+
+  get isFetching() {
+    return this.parley.backfill.fetching.value !== undefined;
+  }
+
+  get problems() {
+    return this.parley.problems.value;
+  }
+
+  async start(): Promise<void> {
     const open = engineWith({
       fetch: (url: string, init: RequestInit = {}) => this.whileAlive(() => this.device.fetch(this, url, init)),
       indexedDB: { open: (name: string, version?: number) => this.openDatabase(name, version) },
@@ -30,20 +40,107 @@ export class Tab {
     this.parley = (await this.finish(open(this.environment(), new URL(this.device.home.url), 'parley')))!;
   }
 
-  /** Awaits work of the engine. The result is undefined if the tab is killed first. */
-  finish<T>(work: Promise<T>): Promise<T | undefined> {
-    return this.device.world.clock.finish(Promise.race([work, this.death]));
+  wentOnline = () => this.onOnline.forEach(listener => listener());
+
+  async account() {
+    const { phase, me, account } = this.parley;
+    if (phase.value !== 'ready') return undefined;
+    return { address: me.value!.address, recoveryWords: (await account.words()).first! };
   }
 
-  kill(): void {
-    this.isDead = true;
-    this.device.tabs = this.device.tabs.filter(tab => tab !== this);
-    this.streams.forEach(stream => stream.cut());
-    this.die();
+  signIn = (words: string) => this.parley.account.startWithWords(words);
+
+  join = (link: string, name: string) => this.parley.joining.join(link.split('#join=')[1]!, name);
+
+  async makeLink(group?: ChatId): Promise<string> {
+    const { links, network } = this.parley;
+    const limits = { uses: Infinity, days: 30 };
+    if (group) return (await links.forGroup(group, limits)).url!;
+    await until(() => network.value?.role === 'admin', 'the role of the first admin');
+    return (await links.forNetwork(limits)).url!;
   }
 
-  whileAlive<T>(work: () => Promise<T>): Promise<T> {
-    return this.isDead ? never() : work().finally(() => (this.isDead ? never() : undefined));
+  expel = async (person: Address) => (await this.parley.admin()).remove(person, { withUsedLinks: false });
+
+  startDialog = (peer: Address) => this.parley.people.dialog(peer);
+
+  createGroup = (title: string, members: readonly Address[], hasHistory: boolean) =>
+    this.parley.groups.create('group', title, members, hasHistory);
+
+  rename = (group: ChatId, title: string) => this.parley.groups.rename(group, title);
+
+  add = (group: ChatId, person: Address) => this.parley.groups.add(group, [person]);
+
+  remove = (group: ChatId, person: Address) => this.parley.groups.remove(group, person);
+
+  leave = (group: ChatId) => this.parley.groups.leave(group);
+
+  rowOf(id: ChatId): Conversation | undefined {
+    const { conversations, archived, requests } = this.parley;
+    return [...conversations.value, ...archived.value, ...requests.value].find(chat => chat.id === id);
+  }
+
+  async open(id: ChatId): Promise<OpenChat | undefined> {
+    const { parley } = this;
+    if (parley.opened.value?.id !== id) await this.finish(parley.open(id));
+    const chat = parley.opened.value;
+    if (this.isDead || chat?.id !== id) return undefined;
+    const messages = chat.messages.value;
+    const about = { name: 'notes.txt', width: 0, height: 0, milliseconds: 0, preview: '' };
+    return {
+      title: chat.conversation.value.title,
+      hasTimer: chat.conversation.value.timer > 0,
+      members: chat.members.value.map(({ person }) => person.address),
+      messages,
+      offers: (action, id) => action === 'reply' || chat.can(messages.find(one => one.id === id)!)[action],
+      send: (text, replyTo, file) =>
+        chat.send({ text, replyTo, files: file ? [{ ...about, blob: new Blob([file]) }] : undefined }),
+      edit: (id, text) => chat.edit(id, { text }),
+      react: (id, emoji) => chat.react(id, emoji),
+      delete: id => chat.delete([id]),
+      setTimer: seconds => chat.setTimer(seconds),
+    };
+  }
+
+  async scrollThrough(id: ChatId): Promise<WholeChat> {
+    const { parley } = this;
+    const row = this.rowOf(id)!;
+    await this.finish(parley.open(id));
+    const chat = parley.opened.value!;
+    await this.finish(chat.showNewest());
+    const files: Record<MessageId, string> = {};
+    let messages: Message[] = [];
+    for (let pages = 0; pages < MAX_PAGES; pages++) {
+      const isLast = chat.earlier.value === 'end';
+      // Files and quotes are loaded only while their messages are in the window.
+      const loading = chat.messages.value.flatMap(({ id, content }) =>
+        content.type === 'text' && content.files ? { id, file: chat.file(id, 0) } : [],
+      );
+      for (const { file } of loading) if (file.state.value.state !== 'here') file.load();
+      await this.device.world.clock.quiet();
+      for (const { id, file } of loading) {
+        const state = file.state.value;
+        files[id] = state.state === 'here' ? await state.file.text() : JSON.stringify(state);
+      }
+      const window = new Set(chat.messages.value.map(({ id }) => id));
+      messages = [...chat.messages.value, ...messages.filter(({ id }) => !window.has(id))];
+      if (isLast) break;
+      await this.finish(chat.showEarlier());
+    }
+    const members = chat.members.value.map(({ person }) => person.address);
+    parley.close();
+    return { row, members, messages, files };
+  }
+
+  async markRead(id: ChatId): Promise<void> {
+    if (await this.open(id)) {
+      const chat = this.parley.opened.value!;
+      if (chat.later.value) await this.finish(chat.showNewest());
+      const last = chat.messages.value.findLast(({ content }) => content.type === 'text');
+      if (last) chat.markRead(last.id);
+      chat.markSeen(chat.unseen.value);
+    }
+    this.parley.chats.markRead(id);
   }
 
   private environment(): Environment {
@@ -87,7 +184,7 @@ export class Tab {
 
   private broadcastChannel() {
     const { channels } = this;
-    const others = () => (this.isDead ? [] : this.device.tabs.filter(tab => tab !== this));
+    const others = () => (this.isDead ? [] : (this.device.apps as Tab[]).filter(tab => tab !== this));
     return class {
       constructor(readonly name: string) {
         channels.add(this);

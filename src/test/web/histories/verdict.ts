@@ -1,8 +1,8 @@
 /** Compares what each device shows with what was promised. */
 import { inspect } from 'node:util';
-import type { Message } from 'model';
+import { nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
-import { nameIn, reactionIn } from './deeds';
+import { reactionIn } from './deeds';
 import type { Device } from './device';
 import { type Excuse, isSent, possibleValues, Promised } from './promise';
 import type { Deed, Person, Room, Text } from './record';
@@ -39,12 +39,12 @@ export async function verdictOn(world: World): Promise<Verdict> {
 
 /** A device is connected and has no problem, unless it says rightly that its user was removed. */
 function checkStanding(device: Device, { findings }: Verdict): void {
-  const { person, parley } = device;
-  const problems = parley.problems.value;
+  const { person } = device;
+  const { problems, connection } = device.app;
   const isRemoved = problems.some(one => one.code === 'not_invited' && one.removed);
   if (device === person.devices[0]) person.isOut = person.removal && (person.removal.done !== undefined || isRemoved);
   if (person.isOut ? isRemoved : device.isLive && problems.length === 0) return;
-  const what = `it is ${parley.connection.value.state}, with the problems ${JSON.stringify(problems)}`;
+  const what = `it is ${connection}, with the problems ${JSON.stringify(problems)}`;
   findings.push({ kind: 'stuck', device, what: person.isOut ? `its user was removed, but ${what}` : what });
 }
 
@@ -166,11 +166,12 @@ class RoomVerdict {
       differs('does not disappear');
     if (view.files.get(text.name) !== text.file) {
       if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
+      else if (promised.mayLackFile(text)) this.except('the nodes have lost its file, and Java keeps no copy', text);
       else this.find('unreadable', view, `the file of ${text.name} is ${view.files.get(text.name)}`, text);
     }
   }
 
-  private isStuck(text: Text, { delivery }: Message): boolean {
+  private isStuck(text: Text, { delivery }: Shown): boolean {
     if (delivery?.state === 'lost') return !this.promised.isLostForGood(text);
     if (delivery?.state !== 'failed') return delivery?.state === 'waiting' || delivery?.state === 'sending';
     // The tab was killed before it had encrypted the file.
@@ -184,7 +185,7 @@ class RoomVerdict {
     // The first attempt of a text that was sent twice gives it its place, but nobody can hand that back.
     const hasOnePlace =
       text.stamps.size === 1 || !this.world.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
-    const faceOf = ({ content, time, reactions = [] }: Message) =>
+    const faceOf = ({ content, time, reactions = [] }: Shown) =>
       [
         content.type === 'text' && content.text,
         hasOnePlace ? `at ${time}` : '',

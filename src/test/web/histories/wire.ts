@@ -1,10 +1,10 @@
-/** The requests of a tab. They cost a fraction of the CPU time that the `fetch` of Node.js takes. */
+/** The requests of a device. They cost a fraction of the CPU time that the `fetch` of Node.js takes. */
 import { Agent, type IncomingMessage, request as httpRequest } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import type { Tab } from './tab';
+import type { App } from './app';
 
 export interface Request {
-  readonly tab: Tab;
+  readonly app: App;
   readonly url: string;
   readonly init: RequestInit;
   /** Such as `GET /events`. */
@@ -23,14 +23,14 @@ export const loseAnswer: Filter = async (_, pass) => {
   throw new TypeError('fetch failed');
 };
 
-export const killBeforeAnswer: Filter = ({ tab }, pass) => pass().finally(() => tab.device.kill());
+export const killBeforeAnswer: Filter = ({ app }, pass) => pass().finally(() => app.device.kill());
 
 export const badGateway: Filter = async () => new Response('Bad Gateway', { status: 502 });
 
 const agent = new Agent({ keepAlive: true, timeout: 10_000 });
 
-export async function send({ tab, url, init, line }: Request): Promise<Response> {
-  const { world, name, person } = tab.device;
+export async function send({ app, url, init, line }: Request): Promise<Response> {
+  const { world, name, person } = app.device;
   const node = world.servers.at(url);
   const trace = (result: string) => world.trace(`${name} at ${node.name}: ${line}${new URL(url).search} ${result}`);
   const end = world.clock.begin();
@@ -38,7 +38,7 @@ export async function send({ tab, url, init, line }: Request): Promise<Response>
     const answer = await exchange(url, init);
     const head = { status: answer.statusCode!, headers: answer.headers as Record<string, string> };
     if (line === 'GET /events' && head.status === 200)
-      return (trace('200'), new Response(streamOf(answer, tab, url), head));
+      return (trace('200'), new Response(streamOf(answer, app, url), head));
     const body = await buffer(answer);
     const isWrite = WRITE.test(line);
     trace(
@@ -67,8 +67,8 @@ function exchange(url: string, { method, headers, body, signal }: RequestInit): 
 }
 
 /** An empty chunk after each skip of the clock stands for the comments that the node would have sent meanwhile. */
-function streamOf(answer: IncomingMessage, tab: Tab, url: string): ReadableStream<Uint8Array> {
-  const { clock, servers } = tab.device.world;
+function streamOf(answer: IncomingMessage, app: App, url: string): ReadableStream<Uint8Array> {
+  const { clock, servers } = app.device.world;
   const stream = { node: servers.at(url).name, cut: () => void answer.destroy() };
   return new ReadableStream({
     start(controller) {
@@ -78,14 +78,14 @@ function streamOf(answer: IncomingMessage, tab: Tab, url: string): ReadableStrea
         controller.enqueue(chunk);
       };
       clock.onSkip.add(pass);
-      tab.streams.add(stream);
+      app.streams.add(stream);
       answer.on('data', pass).on('error', () => undefined);
       answer.on('close', () => {
         clock.onSkip.delete(pass);
-        tab.streams.delete(stream);
-        if (!tab.isDead) controller.error(new TypeError('terminated'));
+        app.streams.delete(stream);
+        if (!app.isDead) controller.error(new TypeError('terminated'));
       });
-      if (tab.isDead || !tab.device.isOnline || !servers.isReachable(servers.at(url))) stream.cut();
+      if (app.isDead || !app.device.isOnline || !servers.isReachable(servers.at(url))) stream.cut();
     },
     cancel: stream.cut,
   });

@@ -1,6 +1,7 @@
 /** Nodes, people and their devices, with one clock and one story. */
 import { Clock, SECOND } from './clock';
 import type { Device } from './device';
+import { Jvm } from './jvm';
 import { Chronicle, type Moment, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Filter } from './wire';
@@ -19,10 +20,11 @@ const MAX_STEPS = 20;
 export class World {
   readonly record = new Chronicle();
   readonly servers: Servers;
-  readonly clock = new Clock(aheadMs => Promise.all(this.servers.nodes.map(node => node.setClock(aheadMs))));
+  readonly jvm = new Jvm();
+  readonly clock = new Clock(this.jvm, aheadMs => Promise.all(this.servers.nodes.map(node => node.setClock(aheadMs))));
   /** What stands between all devices and the nodes. Healing leaves it. */
   readonly filters: Filter[] = [];
-  /** What engines have reported as their defects. */
+  /** What devices have reported as their defects. */
   readonly errors: { device: Device; error: unknown }[] = [];
   readonly story: (About & { round: number; line: string })[] = [];
   /** The story with all requests. */
@@ -70,10 +72,7 @@ export class World {
   /** Lets time pass until the devices that can be are connected, and none has written for `calmMs`. */
   async settle(calmMs = STEP_MS): Promise<void> {
     const isWaiting = (device: Device) =>
-      device.isRunning &&
-      device.isOnline &&
-      !device.person.removal &&
-      (!device.isLive || device.parley.backfill.fetching.value);
+      device.isRunning && device.isOnline && !device.person.removal && (!device.isLive || device.app.isFetching);
     const began = this.clock.now();
     await this.rest();
     for (let steps = 0; steps < MAX_STEPS + calmMs / STEP_MS; steps++) {
@@ -87,6 +86,7 @@ export class World {
   async end(): Promise<void> {
     this.devices.forEach(device => device.kill());
     this.clock.stop();
+    await this.jvm.stop();
     await this.servers.stop();
   }
 }

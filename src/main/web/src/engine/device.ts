@@ -109,6 +109,8 @@ export class Device {
     const stored = this.store.tables.account.at('me');
     if (!stored.peek()) return;
     const { User } = await import('./user');
+    // The database may have been closed while the script was loading.
+    if (this.phase.peek() === 'removed') return;
     if (stored.peek()!.address !== this.user.peek()?.session.self || stored.peek()!.carryOver) {
       // The user has a new key.
       if (this.user.peek()) this.phase.value = 'loading';

@@ -19,6 +19,8 @@ import { PendingLink } from './features/network/pending-link';
 import { MAX_FILE_BYTES } from './protocol/files/item';
 import { CONNECTING } from './store/status';
 
+export { OutdatedDatabase } from './base/errors';
+
 /**
  * Opens the engine with the data in this browser.
  * @param base the node's base URL, which ends with a slash

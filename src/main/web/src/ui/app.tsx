@@ -92,11 +92,11 @@ function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Eleme
 }
 
 /** Says that the page could not start. */
-export function showFailure(root: HTMLElement): void {
+export function showFailure(root: HTMLElement, isOutdated: boolean): void {
   void setLanguage(preferred(navigator.languages));
   render(
     <>
-      <Failed />
+      <Failed isOutdated={isOutdated} />
       <Toaster />
       <FlagShapes />
     </>,

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import dev.parley.http.pages.Article;
-import dev.parley.http.pages.Documentation;
-import dev.parley.http.pages.Target;
+import dev.parley.node.http.pages.Article;
+import dev.parley.node.http.pages.DocsLocation;
+import dev.parley.node.http.pages.Documentation;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
@@ -48,7 +48,7 @@ class DocsTest {
   private static final Path SYNC_VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
   private static final Set<String> NODE_PAGES = Set.of("/api", "/openapi.json");
-  private static final List<Article> PAGES = Documentation.load(Target.NODE);
+  private static final List<Article> PAGES = Documentation.load(DocsLocation.NODE);
   private static final long EXAMPLE_HLC = 115816896929660933L;
 
   @Test

@@ -3,18 +3,22 @@ package dev.parley;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.parley.base.Internal;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Account;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.Wallet;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Address;
 import io.vertx.core.Promise;
@@ -30,11 +34,13 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,13 +65,14 @@ public class JavaExamplesTest {
   private static final List<String> PAGES =
       List.of("build/embedding.md", "build/java-client.md", "build/bots.md");
   private static final Pattern PRINTS = Pattern.compile("// prints (.*)");
+  private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
   private static final String IMPORTS =
       """
       import dev.parley.client.*;
       import dev.parley.client.chat.*;
-      import dev.parley.client.e2ee.*;
-      import dev.parley.client.history.*;
-      import dev.parley.direct.*;
+      import dev.parley.client.content.*;
+      import dev.parley.client.store.ChatStorage;
+      import dev.parley.neighbours.direct.*;
       import dev.parley.node.*;
       import dev.parley.protocol.*;
       import io.vertx.core.*;
@@ -91,7 +98,7 @@ public class JavaExamplesTest {
     protected final URI url = node.url();
     protected final ClientOptions options = ClientOptions.of(url, key);
     protected final ParleyClient client = ParleyClient.create(vertx, options);
-    protected final EncryptedClient encrypted = EncryptedClient.of(client, DeviceStore.inMemory());
+
     protected final JsonObject settings = isolated(new JsonObject());
 
     /** A user who has published a key. */
@@ -107,7 +114,7 @@ public class JavaExamplesTest {
             vertx, ClientOptions.of(url, SigningKey.random()), ChatStorage.inMemory());
 
     protected Given() {
-      friendsClient.encrypted().keys().publish().await();
+      friendsClient.publishKey().await();
       friend = friendsClient.address();
       toFriend = new Recipient.Peer(friend);
     }
@@ -122,6 +129,16 @@ public class JavaExamplesTest {
                   "http", JsonObject.of("port", 0),
                   "p2p", JsonObject.of("listen", JsonArray.of("/ip4/127.0.0.1/tcp/0"))),
               true);
+    }
+
+    /** Creates the directory, and the key file that the snippet opens. */
+    private void createFiles(Snippet snippet) throws IOException {
+      Files.createDirectories(home);
+      Matcher opened = KEY_FILE.matcher(snippet.code());
+      if (opened.find()) {
+        Path file = home.resolve(opened.group(1));
+        Wallet.create(file, key, "try".toCharArray(), Wallet.Cost.LIGHT, new SecureRandom());
+      }
     }
 
     protected abstract void run() throws Exception;
@@ -212,7 +229,7 @@ public class JavaExamplesTest {
   void a_snippet_runs_and_prints_what_it_says(Snippet snippet) throws Exception {
     Given example = (Given) compiled.loadClass(snippet.name()).getConstructor().newInstance();
     try {
-      Files.createDirectories(example.home);
+      example.createFiles(snippet);
       example.run();
       for (String text : PRINTS.matcher(snippet.code()).results().map(it -> it.group(1)).toList()) {
         await()
@@ -224,16 +241,33 @@ public class JavaExamplesTest {
     }
   }
 
+  /** The guide says itself that direct sessions are internal. */
+  @Test
+  void the_snippets_use_only_the_stable_api() {
+    List<JavaClass> snippets = new ClassFileImporter().importPath(directory).stream().toList();
+    assertThat(snippets).isNotEmpty();
+    assertThat(snippets.stream().flatMap(one -> one.getAccessesFromSelf().stream()))
+        .filteredOn(access -> access.getTargetOwner().getPackageName().startsWith("dev.parley."))
+        .filteredOn(access -> !access.getTargetOwner().getPackageName().endsWith(".direct"))
+        .filteredOn(
+            access ->
+                !StableApi.contains(access.getTargetOwner().reflect())
+                    || access.getTarget().isAnnotatedWith(Internal.class))
+        .extracting(JavaAccess::getDescription)
+        .isEmpty();
+  }
+
   @Test
   void the_bot_that_misses_nothing_answers_once_across_a_restart_of_the_node() throws Exception {
     Snippet snippet =
         snippets().stream().filter(it -> it.code().contains("bot.cursor")).findAny().orElseThrow();
     Given bot = (Given) compiled.loadClass(snippet.name()).getConstructor().newInstance();
     try {
-      Files.createDirectories(bot.home);
-      ChatStorage storage = ChatStorage.beside(bot.home.resolve("bot.json"), bot.key);
+      bot.createFiles(snippet);
+      ChatStorage storage =
+          Account.open(bot.home.resolve("bot.json"), "try"::toCharArray).storage();
       ChatClient before = ChatClient.create(bot.vertx, bot.options, storage);
-      before.encrypted().keys().publish().await();
+      before.publishKey().await();
       Promise<ChatEvent> ready = Promise.promise();
       before.events().handler(ready::tryComplete);
       Files.writeString(bot.home.resolve("bot.cursor"), ready.future().await().cursor());

@@ -1,5 +1,6 @@
 package dev.parley;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -12,12 +13,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.history.HistoryClient;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,38 +39,54 @@ class LayersTest {
 
   private static final String ROOT = "dev.parley.";
   private static final String BASE = ROOT + "base";
+  private static final String NULLNESS = "org.jspecify.annotations";
+  private static final String REPLICATION = "protocol node.bus libp2p node.replication.intake";
 
-  /** Each top-level package, with those that it may use beside {@code base} and {@code netty}. */
+  /**
+   * Each layer, with those that it may use beside the three of {@code base}. A layer is a package
+   * with those of its sub-packages that are not listed here.
+   */
   private static final Map<String, String> LAYERS =
       Map.ofEntries(
           Map.entry("base", ""),
-          Map.entry("netty", ""),
+          Map.entry("base.async", ""),
+          Map.entry("base.netty", ""),
           Map.entry("protocol", ""),
           Map.entry("crypto", "protocol"),
-          Map.entry("bus", "protocol"),
-          Map.entry("store", "protocol bus"),
-          Map.entry("export", "protocol bus"),
           Map.entry("libp2p", ""),
-          Map.entry("files", "protocol bus store"),
-          Map.entry("replica", "protocol crypto bus"),
-          Map.entry("gossip", "protocol bus libp2p replica"),
-          Map.entry("sync", "protocol bus libp2p replica"),
-          Map.entry("confirm", "protocol bus libp2p replica"),
-          Map.entry("transfer", "protocol bus libp2p replica"),
-          Map.entry("roster", "protocol crypto bus libp2p replica"),
-          Map.entry("http", "protocol crypto bus export"),
-          Map.entry("direct", "protocol crypto"),
           Map.entry("client", "protocol crypto"),
-          Map.entry("demos", "protocol crypto bus store libp2p client shell node"),
-          Map.entry("shell", "protocol crypto store http client node"),
+          Map.entry("node.bus", "protocol"),
+          Map.entry("node.store", "protocol node.bus"),
+          Map.entry("node.export", "protocol node.bus"),
+          Map.entry("node.files", "protocol node.bus node.store"),
+          Map.entry("node.replication.intake", "protocol crypto node.bus"),
+          Map.entry("node.replication.gossip", REPLICATION),
+          Map.entry("node.replication.sync", REPLICATION),
+          Map.entry("node.replication.confirm", REPLICATION),
+          Map.entry("node.replication.transfer", REPLICATION),
+          Map.entry("node.replication.roster", REPLICATION + " crypto"),
+          Map.entry("node.http", "protocol crypto node.bus node.export"),
           Map.entry(
               "node",
-              "protocol crypto bus store files libp2p replica gossip sync confirm transfer roster http client"),
-          Map.entry("load", "protocol crypto client"),
-          Map.entry("rxjava3", "protocol crypto bus client node"),
+              "protocol crypto libp2p client node.bus node.store node.files node.http"
+                  + " node.replication.intake node.replication.gossip node.replication.sync"
+                  + " node.replication.confirm node.replication.transfer node.replication.roster"),
+          Map.entry("neighbours.direct", "protocol crypto"),
+          Map.entry("neighbours.demos", "protocol crypto libp2p client node node.bus node.store"),
+          Map.entry("rxjava3", "protocol crypto client node node.bus"),
+          Map.entry("cli.shell", "protocol crypto client node node.store node.http"),
+          Map.entry("cli.load", "protocol crypto client"),
+          Map.entry(
+              "cli.demos",
+              "protocol crypto libp2p client node node.bus node.store neighbours.demos cli.shell"),
           Map.entry(
               "cli",
-              "protocol crypto bus store files export libp2p sync http direct client node shell load demos"));
+              "protocol crypto libp2p client node node.bus node.store node.files node.export"
+                  + " node.http node.replication.sync neighbours.direct cli.shell cli.load"
+                  + " cli.demos"));
+
+  /** These packages only group layers, and have no classes. */
+  private static final Set<String> GROUPS = Set.of("node.replication", "neighbours");
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains
@@ -77,10 +94,12 @@ class LayersTest {
    */
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
-          Map.entry("store", "db rows inbox group purge events"),
-          Map.entry("http", "pool server tls monitor api events push operator network pages"),
-          Map.entry("demos", "proof bus mail server client cli"),
-          Map.entry("cli", "key link chat node network direct bench"));
+          Map.entry("node.store", "db rows inbox group purge events"),
+          Map.entry(
+              "node.http",
+              "gzip request pool server tls monitor api events push operator network pages"),
+          Map.entry("neighbours.demos", "proof bus mail server client"),
+          Map.entry("cli", "shell load key link chat node network direct demos bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
   private final JavaClasses classes =
@@ -100,15 +119,12 @@ class LayersTest {
   @ParameterizedTest(name = "{0} may use {1}")
   @MethodSource("layers")
   void a_package_uses_only_the_packages_listed_for_it(String name, String used) {
-    String[] allowed =
-        Stream.of((name + " base netty " + used).split(" "))
-            .map(LayersTest::inside)
-            .toArray(String[]::new);
+    List<String> allowed = List.of((name + " base base.async base.netty " + used).split(" "));
 
     noClasses()
-        .that(resideInAPackage(inside(name)))
+        .that(inLayers(List.of(name)))
         .should()
-        .dependOnClassesThat(resideInAPackage("dev.parley..").and(notIn(allowed)))
+        .dependOnClassesThat(resideInAPackage("dev.parley..").and(not(inLayers(allowed))))
         .check(classes);
   }
 
@@ -134,6 +150,7 @@ class LayersTest {
     for (String name :
         List.of(
             "client.media",
+            "client.content",
             "client",
             "client.network",
             "client.conversation",
@@ -141,7 +158,8 @@ class LayersTest {
             "client.e2ee",
             "client.devices",
             "client.files",
-            "client.history",
+            "client.store",
+            "client.sync",
             "client.chat",
             "client.archive")) {
       allowed.add(ROOT + name);
@@ -161,13 +179,23 @@ class LayersTest {
   }
 
   @Test
+  void layers_have_no_cycle() {
+    Set<String> unsorted = new HashSet<>(LAYERS.keySet());
+    for (int round = 0; round < LAYERS.size(); round++) {
+      unsorted.removeIf(
+          name -> Stream.of(LAYERS.get(name).split(" ")).noneMatch(unsorted::contains));
+    }
+    assertThat(unsorted).isEmpty();
+  }
+
+  @Test
   void only_the_list_of_commands_names_demos() {
     noClasses()
-        .that(notIn(inside("demos")))
+        .that(notIn(inside("neighbours.demos"), inside("cli.demos")))
         .and()
         .doNotHaveSimpleName("RootCommand")
         .should()
-        .dependOnClassesThat(resideInAPackage(inside("demos")))
+        .dependOnClassesThat(resideInAnyPackage(inside("neighbours.demos"), inside("cli.demos")))
         .check(classes);
   }
 
@@ -177,12 +205,11 @@ class LayersTest {
     Map<Class<?>, Set<String>> decided =
         Map.of(
             ParleyClient.class, Set.of("events", "conversations", "send"),
-            EncryptedClient.class, Set.of("messages", "conversations", "open", "note"),
-            HistoryClient.class, Set.of("of"),
-            LocalHistory.class, Set.of("messages", "conversations", "search", "add"),
+            EncryptedClient.class, Set.of("messages", "open", "note"),
+            ChatStorage.class, Set.of("history", "chats"),
             Message.class, Set.of("type", "text", "control"));
     noClasses()
-        .that(resideInAnyPackage(inside("cli.chat"), inside("shell")))
+        .that(resideInAnyPackage(inside("cli.chat"), inside("cli.shell")))
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe(
@@ -207,6 +234,16 @@ class LayersTest {
   }
 
   @Test
+  void only_rxjava_twins_share_a_name() {
+    assertThat(
+            classes.stream()
+                .filter(notIn(inside("rxjava3")).and(JavaClass.Predicates.TOP_LEVEL_CLASSES))
+                .map(JavaClass::getSimpleName))
+        .filteredOn(name -> !name.equals("package-info"))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void every_package_says_what_it_contains() {
     assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
         .allSatisfy(
@@ -219,18 +256,14 @@ class LayersTest {
   void every_class_is_in_a_listed_package() {
     assertThat(classes)
         .isNotEmpty()
-        .allSatisfy(
-            one -> {
-              String name = one.getPackageName();
-              assertThat(name).startsWith(ROOT);
-              assertThat(LAYERS).containsKey(name.substring(ROOT.length()).split("\\.")[0]);
-            });
+        .filteredOn(one -> !one.getSimpleName().equals("package-info"))
+        .allSatisfy(one -> assertThat(LAYERS).as(one.getName()).containsKey(layerOf(one)));
   }
 
   @Test
   void only_a_few_classes_use_the_internal_api_of_vertx() {
     noClasses()
-        .that(notIn(inside("netty")))
+        .that(notIn(inside("base.netty")))
         .and()
         .doNotHaveSimpleName("BlockedThreads")
         .should()
@@ -245,7 +278,7 @@ class LayersTest {
         .and()
         .doNotHaveSimpleName("SipHash")
         .should()
-        .dependOnClassesThat(notIn("java..", "javax.crypto..", BASE))
+        .dependOnClassesThat(notIn("java..", "javax.crypto..", NULLNESS, BASE))
         .check(classes);
   }
 
@@ -257,20 +290,23 @@ class LayersTest {
     noClasses()
         .that(resideInAPackage(inside("protocol")))
         .should()
-        .dependOnClassesThat(notIn("java..", BASE, inside("protocol"), core, cbor))
+        .dependOnClassesThat(notIn("java..", NULLNESS, BASE, inside("protocol"), core, cbor))
         .check(classes);
   }
 
   @Test
   void keys_and_signatures_need_no_event_loop_and_no_database() {
-    forbid(BASE + "..", "io.vertx..", "io.netty..", "org.rocksdb..");
-    forbid(inside("crypto"), "io.vertx..", "io.netty..", "org.rocksdb..");
+    noClasses()
+        .that(inLayers(List.of("base", "crypto")))
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("io.vertx..", "io.netty..", "org.rocksdb.."))
+        .check(classes);
   }
 
   @Test
   void only_the_store_and_the_mail_touch_a_database() {
     noClasses()
-        .that(notIn(inside("store"), inside("demos.mail")))
+        .that(notIn(inside("node.store"), inside("neighbours.demos.mail")))
         .should()
         .dependOnClassesThat(resideInAPackage("org.rocksdb.."))
         .check(classes);
@@ -284,7 +320,7 @@ class LayersTest {
   @Test
   void only_the_command_line_changes_settings_of_the_whole_process() {
     noClasses()
-        .that(notIn(inside("cli"), inside("shell")))
+        .that(not(inLayers(List.of("cli", "cli.shell"))))
         .and()
         .doNotHaveSimpleName("FallbackLogging")
         .should()
@@ -307,8 +343,21 @@ class LayersTest {
         .check(classes);
   }
 
+  private static DescribedPredicate<JavaClass> inLayers(List<String> layers) {
+    return DescribedPredicate.describe("are in " + layers, one -> layers.contains(layerOf(one)));
+  }
+
+  /** The innermost listed package around a class, or an empty string if there is none. */
+  private static String layerOf(JavaClass one) {
+    String name = one.getPackageName().replace(ROOT, "");
+    while (!name.isEmpty() && !LAYERS.containsKey(name) && !GROUPS.contains(name)) {
+      name = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+    return name;
+  }
+
   private static DescribedPredicate<JavaClass> notIn(String... packages) {
-    return DescribedPredicate.not(resideInAnyPackage(packages));
+    return not(resideInAnyPackage(packages));
   }
 
   private static String inside(String name) {

@@ -5,13 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.crypto.SigningKey;
-import dev.parley.demos.DemosServerOptions;
-import dev.parley.demos.client.DemosOptions;
-import dev.parley.demos.mail.MailOptions;
-import dev.parley.demos.server.l2ps.L2psServerOptions;
-import dev.parley.demos.server.signaling.SignalingServerOptions;
-import dev.parley.direct.DirectOptions;
-import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -23,9 +16,16 @@ import dev.parley.libp2p.mdns.MdnsOptions;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.yamux.YamuxOptions;
+import dev.parley.neighbours.demos.DemosServerOptions;
+import dev.parley.neighbours.demos.client.DemosOptions;
+import dev.parley.neighbours.demos.mail.MailOptions;
+import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
+import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.neighbours.direct.DirectOptions;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.db.StoreOptions;
-import dev.parley.sync.SyncOptions;
+import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.replication.sync.SyncOptions;
+import dev.parley.node.store.db.StoreOptions;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -79,7 +79,7 @@ class OptionsTest {
 
   private static void collect(Record record, Map<Class<?>, Record> found) {
     found.putIfAbsent(record.getClass(), record);
-    for (Object value : components(record).values()) {
+    for (Object value : Copy.components(record).values()) {
       if (value instanceof Record inner && !withers(inner.getClass()).isEmpty()) {
         collect(inner, found);
       }
@@ -90,7 +90,7 @@ class OptionsTest {
   @MethodSource("options")
   void a_with_method_changes_only_its_own_option(Record record) throws Exception {
     for (Method wither : withers(record.getClass())) {
-      Map<String, Object> expected = components(record);
+      Map<String, Object> expected = Copy.components(record);
       List<Object> arguments = new ArrayList<>();
       for (Parameter parameter : wither.getParameters()) {
         Object value = other(expected.get(parameter.getName()));
@@ -100,7 +100,7 @@ class OptionsTest {
 
       Record changed = (Record) wither.invoke(record, arguments.toArray());
 
-      assertThat(components(changed)).as(wither.toString()).isEqualTo(expected);
+      assertThat(Copy.components(changed)).as(wither.toString()).isEqualTo(expected);
     }
   }
 
@@ -144,18 +144,6 @@ class OptionsTest {
                 Stream.of(method.getParameters())
                     .allMatch(one -> one.getType() == components.get(one.getName())))
         .toList();
-  }
-
-  private static Map<String, Object> components(Record record) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
-      try {
-        values.put(component.getName(), component.getAccessor().invoke(record));
-      } catch (ReflectiveOperationException e) {
-        throw new AssertionError(e);
-      }
-    }
-    return values;
   }
 
   /** Another value that the constructors accept; the same one where that takes knowledge. */

@@ -5,8 +5,10 @@ import dev.parley.base.Stable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +52,17 @@ public final class StableApi {
   public static <M extends Member & AnnotatedElement> Stream<M> stable(M[] members) {
     return Stream.of(members)
         .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic())
-        .filter(member -> !member.isAnnotationPresent(Internal.class));
+        .filter(member -> !member.isAnnotationPresent(Internal.class))
+        .filter(member -> !takesInternalComponent(member));
+  }
+
+  /** The canonical constructor of a record is internal if one of the components is. */
+  private static boolean takesInternalComponent(Member member) {
+    RecordComponent[] components = member.getDeclaringClass().getRecordComponents();
+    return member instanceof Constructor<?> constructor
+        && components != null
+        && constructor.getParameterCount() == components.length
+        && Stream.of(components)
+            .anyMatch(one -> one.getAccessor().isAnnotationPresent(Internal.class));
   }
 }

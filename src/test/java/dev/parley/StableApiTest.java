@@ -3,6 +3,7 @@ package dev.parley;
 import static dev.parley.StableApi.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.protocol.SignedRecord;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Type;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,12 @@ class StableApiTest {
     assertThat(leaks).isEmpty();
   }
 
+  /** NullAway checks only the classes with this annotation. */
+  @Test
+  void stable_types_declare_their_nullness() {
+    assertThat(marked).allMatch(type -> type.isAnnotationPresent(NullMarked.class));
+  }
+
   @Test
   void the_documentation_lists_exactly_the_marked_types() throws IOException {
     List<String> listed = new ArrayList<>();
@@ -66,7 +74,10 @@ class StableApiTest {
   private static Stream<String> signatures(Class<?> type) {
     return Stream.of(
             Stream.ofNullable(type.getGenericSuperclass()).map(Type::getTypeName),
-            Stream.of(type.getGenericInterfaces()).map(Type::getTypeName),
+            // Of this internal interface, a message declares the stable methods itself.
+            Stream.of(type.getGenericInterfaces())
+                .filter(one -> one != SignedRecord.class)
+                .map(Type::getTypeName),
             Stream.ofNullable(type.getPermittedSubclasses())
                 .flatMap(Stream::of)
                 .map(Class::getName),

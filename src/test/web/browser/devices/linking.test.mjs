@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { until } from '../../wait.mjs';
 import { chatRow, confirm, press, remove, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
@@ -131,7 +132,8 @@ test('the phone has every chat, message, file and setting', async () => {
   const rows = one => one.page.locator('.list-pane .chat-row').allTextContents();
   const messages = one => one.page.locator('.message').allTextContents();
   await chatRow(page, 'Benny').getByRole('img', { name: 'Pinned' }).waitFor();
-  assert.deepEqual(await rows(phone), await rows(ada));
+  // Names and unread counts arrive apart from the texts.
+  await until(async () => `${await rows(phone)}` === `${await rows(ada)}`, 'the same list on both devices');
   for (const [chat, first] of [
     ['Note to self', 'Buy rope'],
     ['Crew', 'Welcome aboard'],

@@ -1,6 +1,7 @@
 // A lost device is locked out at both nodes, and its owner goes on. Each test goes on where the one before has ended.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { until } from '../../wait.mjs';
 import { chatRow, press, sees, write } from '../user.mjs';
 import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
@@ -32,5 +33,5 @@ test('her contact at the other node is told, and goes on in the same row', async
   await press(ada.page, 'Continue with the new account');
   await sees(ada.page, 'before');
   assert.deepEqual(await texts(ada.page), ['before', 'after']);
-  assert.equal(await chatRow(ada.page, 'Dora').count(), 1);
+  await until(async () => (await chatRow(ada.page, 'Dora').count()) === 1, 'one row with her name');
 });

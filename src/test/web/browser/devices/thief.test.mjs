@@ -120,6 +120,7 @@ test('an admin undoes a thief who was first', async () => {
   await tell(ada, eve, 'Sailing', 'after');
   await tell(eve, ada, 'Sailing', 'I am back');
   assert.deepEqual(await texts(eve.page), ['before', 'after', 'I am back']);
-  assert.doesNotMatch(await chatRow(ada.page, 'Sailing').textContent(), /#\d/, 'the owner has no lookalike’s tag');
+  // The owner has no lookalike’s tag.
+  await chatRow(ada.page, 'Sailing').filter({ hasNotText: /#\d/ }).waitFor();
   await assertRefused(b, 'Sailing');
 });

@@ -1,14 +1,19 @@
 package dev.parley.base;
 
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /** Thrown for invalid external input. Cheap to throw: it has no stack trace. */
 @Stable
+@NullMarked
 public final class Malformed extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
   private static final int MAX_LENGTH = 300;
 
-  private final String field;
+  private final @Nullable String field;
 
   public Malformed(String message) {
     this(null, message);
@@ -19,7 +24,7 @@ public final class Malformed extends RuntimeException {
    *
    * @param reason what is wrong with the field, as the end of a sentence that begins with it
    */
-  public Malformed(String field, String reason) {
+  public Malformed(@Nullable String field, String reason) {
     super(printable(reason), null, false, false);
     this.field = field;
   }
@@ -38,12 +43,12 @@ public final class Malformed extends RuntimeException {
   }
 
   /** The protocol's name of the invalid field; null if the input has no fields. */
-  public String field() {
+  public @Nullable String field() {
     return field;
   }
 
   public String reason() {
-    return super.getMessage();
+    return Objects.requireNonNull(super.getMessage());
   }
 
   @Override

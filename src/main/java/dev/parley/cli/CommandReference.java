@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.shell.Terminal;
+import dev.parley.cli.shell.Terminal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

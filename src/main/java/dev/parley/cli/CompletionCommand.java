@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 

@@ -1,10 +1,10 @@
 package dev.parley.cli;
 
-import dev.parley.http.pages.DocumentationFiles;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.node.FailureText;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
+import dev.parley.node.http.pages.DocumentationFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 

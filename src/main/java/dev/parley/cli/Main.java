@@ -1,10 +1,10 @@
 package dev.parley.cli;
 
 import dev.parley.cli.node.NodeCommand;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.StandardOutput;
+import dev.parley.cli.shell.Terminal;
 import dev.parley.node.Parley;
-import dev.parley.shell.FailureHandler;
-import dev.parley.shell.StandardOutput;
-import dev.parley.shell.Terminal;
 import java.util.List;
 import picocli.CommandLine;
 

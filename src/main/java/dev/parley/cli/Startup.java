@@ -1,10 +1,11 @@
 package dev.parley.cli;
 
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.shell.FailureHandler;
-import dev.parley.shell.Logging;
-import dev.parley.shell.NativeLibraries;
-import dev.parley.shell.StandardOutput;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.Logging;
+import dev.parley.cli.shell.NativeLibraries;
+import dev.parley.cli.shell.StandardOutput;
+import dev.parley.cli.shell.WarningsOnly;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
@@ -50,9 +51,10 @@ final class Startup implements IExecutionStrategy {
     if (!WITHOUT_SIGNATURES.contains(name)) {
       loadSignatures(isChat && !VERIFYING.contains(command.subcommand().commandSpec().name()));
     }
-    // A single request to a node uses nothing that writes a log.
+
     if (isChat || name.equals("key")) {
       System.setProperty(VERTX_LOGGER, "io.vertx.core.logging.JULLogDelegateFactory");
+      WarningsOnly.install();
     } else if (!name.equals("version")) {
       Logging.configure("warn", false);
     }

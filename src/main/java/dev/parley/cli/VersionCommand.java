@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import dev.parley.cli.shell.Command;
 import dev.parley.node.Parley;
-import dev.parley.shell.Command;
 
 /** {@code parley version}: prints the version, as in p2p-chat. */
 final class VersionCommand extends Command implements Runnable {

@@ -76,7 +76,7 @@ public final class AnswerReader {
   }
 
   /** Parses and verifies a message that must belong to a certain chat. */
-  private static Message message(JsonObject json, Hash chat, boolean isDialog) {
+  public static Message message(JsonObject json, Hash chat, boolean isDialog) {
     Message message = RecordJson.readMessage(json);
     // Anybody can sign a group message that names the id of a dialog.
     if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
@@ -85,7 +85,7 @@ public final class AnswerReader {
     return message;
   }
 
-  static ConversationPage conversations(JsonObject json, Address self) {
+  public static ConversationPage conversations(JsonObject json, Address self) {
     return new ConversationPage(
         objects(json, "conversations").stream().map(item -> conversation(item, self)).toList(),
         json.getString("next"));
@@ -117,7 +117,8 @@ public final class AnswerReader {
         read(json, "peer_read"));
   }
 
-  private static ReadPosition read(JsonObject json, String field) {
+  /** A read position; null if the field is absent. */
+  public static ReadPosition read(JsonObject json, String field) {
     JsonObject read = json.getJsonObject(field);
     return read == null
         ? null
@@ -196,6 +197,15 @@ public final class AnswerReader {
     }
     requireAccepted(json);
     return receipt(results.get(0), "op_id", sent.get(0));
+  }
+
+  /** The ops of an answer that {@link #opReceipt} has checked, as far as it has their stamps. */
+  static List<MemberOp> stamped(JsonObject json, List<MemberOp> sent) {
+    List<JsonObject> results = objects(json, "results");
+    return IntStream.range(0, sent.size())
+        .mapToObj(i -> sent.get(i).stamped(receipt(results.get(i), "op_id", sent.get(i)).hlc()))
+        .filter(op -> op.hlc() != 0)
+        .toList();
   }
 
   /** Throws an {@link ApiException} for the first op of a batch that the node rejected. */

@@ -5,9 +5,12 @@ import dev.parley.base.Stable;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An error response of the node. */
 @Stable
+@NullMarked
 public final class ApiException extends RuntimeException {
 
   /** An invalid field of the request. */
@@ -19,11 +22,15 @@ public final class ApiException extends RuntimeException {
   private final String code;
   private final String detail;
   private final transient List<FieldError> errors;
-  private final Duration clockSkew;
-  private final transient JsonObject problem;
+  private final @Nullable Duration clockSkew;
+  private final transient @Nullable JsonObject problem;
 
   ApiException(
-      int status, String code, String detail, List<FieldError> errors, Duration clockSkew) {
+      int status,
+      String code,
+      String detail,
+      List<FieldError> errors,
+      @Nullable Duration clockSkew) {
     this(status, code, detail, errors, clockSkew, null);
   }
 
@@ -32,8 +39,8 @@ public final class ApiException extends RuntimeException {
       String code,
       String detail,
       List<FieldError> errors,
-      Duration clockSkew,
-      JsonObject problem) {
+      @Nullable Duration clockSkew,
+      @Nullable JsonObject problem) {
     super(describe(status, code, detail, errors, clockSkew));
     this.status = status;
     this.code = code;
@@ -51,6 +58,12 @@ public final class ApiException extends RuntimeException {
   /** The stable error code of the API; empty if something other than a node responded. */
   public String code() {
     return code;
+  }
+
+  /** Whether a failure is an error response with this code. */
+  @Internal
+  public static boolean hasCode(Throwable failure, String code) {
+    return failure instanceof ApiException refusal && refusal.code.equals(code);
   }
 
   /** Whether the node would refuse the same request again. */
@@ -72,7 +85,7 @@ public final class ApiException extends RuntimeException {
    * {@code stale_timestamp}. It was more than {@link ClientOptions#maxClockCorrection}: set the
    * clock.
    */
-  public Duration clockSkew() {
+  public @Nullable Duration clockSkew() {
     return clockSkew;
   }
 
@@ -83,7 +96,7 @@ public final class ApiException extends RuntimeException {
   }
 
   private static String describe(
-      int status, String code, String detail, List<FieldError> errors, Duration skew) {
+      int status, String code, String detail, List<FieldError> errors, @Nullable Duration skew) {
     StringBuilder text = new StringBuilder();
     text.append(code.isEmpty() ? "HTTP " + status : code);
     if (code.equals("not_invited")) {

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Options of a {@link ParleyClient}.
@@ -23,6 +24,7 @@ import java.util.List;
  * @param retry for how long a request is repeated; see {@link #withRetry}
  */
 @Stable
+@NullMarked
 public record ClientOptions(
     List<URI> nodes,
     SigningKey key,

@@ -1,6 +1,9 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -9,16 +12,19 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of conversations. Each preview is from a message that its author signed for that chat.
  * Counts and positions are the node's claims. So are the titles of groups and the membership of
- * authors, unless the page is from {@code EncryptedClient}, which checks them against the ops.
+ * authors, unless the page is from a {@code ChatClient}, which checks them against the ops.
  *
  * @param next the cursor of the next page, null at the end
  */
 @Stable
-public record ConversationPage(List<Conversation> conversations, String next) {
+@NullMarked
+public record ConversationPage(List<Conversation> conversations, @Nullable String next) {
 
   /**
    * A conversation in the inbox.
@@ -36,15 +42,15 @@ public record ConversationPage(List<Conversation> conversations, String next) {
   public record Conversation(
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       String title,
       boolean accepted,
       long lastHlc,
-      Preview last,
+      @Nullable Preview last,
       int unread,
       boolean unreadCapped,
       long readPosition,
-      ReadPosition peerRead) {
+      @Internal @Nullable ReadPosition peerRead) {
 
     /** The recipient for a reply. */
     public Recipient recipient() {
@@ -56,22 +62,17 @@ public record ConversationPage(List<Conversation> conversations, String next) {
       return last == null ? Hlc.physicalMs(lastHlc) : last.ts();
     }
 
-    /** A copy with another preview. */
-    public Conversation withLast(Preview preview) {
-      return with(title, preview);
-    }
-
-    /** A copy with another title and another preview, which may be null. */
-    public Conversation with(String newTitle, Preview preview) {
-      long hlc = preview == null ? lastHlc : preview.hlc();
+    /** A copy with another {@link #lastHlc}. */
+    @Internal
+    public Conversation withLastHlc(long hlc) {
       return new Conversation(
           chat,
           kind,
           peer,
-          newTitle,
+          title,
           accepted,
           hlc,
-          preview,
+          last,
           unread,
           unreadCapped,
           readPosition,
@@ -113,11 +114,6 @@ public record ConversationPage(List<Conversation> conversations, String next) {
     /** What the message says. */
     public Content content() {
       return Content.of(new Draft(text, type, control));
-    }
-
-    /** A copy with other content, such as the decrypted one. */
-    public Preview with(int newType, String newText, Bytes newControl) {
-      return new Preview(id, author, ts, hlc, newType, newText, newControl);
     }
   }
 

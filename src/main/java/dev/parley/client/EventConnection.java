@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import dev.parley.netty.NettyContext;
+import dev.parley.base.netty.NettyContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

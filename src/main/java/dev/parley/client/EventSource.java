@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * Reads the events of one user without duplicates, from any node that answers. When a connection is
@@ -15,8 +16,9 @@ final class EventSource {
   private final SignedRequests requests;
   private final StreamCursors progress;
   private final EventFilter filter;
+  private final Function<Throwable, Future<Boolean>> mayPass;
   private final StandbyCursorRefresher others;
-  private final Backoff backoff = new Backoff();
+  private final RetryDelay backoff = new RetryDelay();
 
   /** The cursor that the program passed in, until a node accepts it; then null. */
   private String given;
@@ -34,8 +36,10 @@ final class EventSource {
 
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
+   * @param mayPass see {@link EventMapper#mayPass}
    */
-  EventSource(SignedRequests requests, String after) {
+  EventSource(SignedRequests requests, String after, Function<Throwable, Future<Boolean>> mayPass) {
+    this.mayPass = mayPass;
     this.requests = requests;
     this.progress = new StreamCursors();
     this.filter = new EventFilter(progress, after);
@@ -95,11 +99,15 @@ final class EventSource {
   }
 
   private Future<List<LiveEvent>> notConnected(Throwable failure) {
-    if (isFinal(failure)) {
-      return Future.failedFuture(failure);
-    }
+    Future<Boolean> goesOn =
+        isFinal(failure) ? mayPass.apply(failure) : Future.succeededFuture(true);
+    return goesOn.compose(
+        yes -> yes ? Future.succeededFuture(waitAfter(failure)) : Future.failedFuture(failure));
+  }
+
+  private List<LiveEvent> waitAfter(Throwable failure) {
     backoff.failed();
-    return Future.succeededFuture(filter.interrupted(failure));
+    return filter.interrupted(failure);
   }
 
   private static boolean isFinal(Throwable failure) {

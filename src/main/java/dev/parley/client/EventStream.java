@@ -1,7 +1,7 @@
 package dev.parley.client;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.client.LiveEvent.Interrupted;
-import dev.parley.netty.NettyContext;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.Function;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * The events of a source as a Vert.x stream with backpressure: it reads more only after all
@@ -23,7 +23,7 @@ final class EventStream<T> implements ReadStream<T> {
   private final NettyContext context;
   private final SignedRequests requests;
   private final EventSource source;
-  private final Function<LiveEvent, Future<List<T>>> mapper;
+  private final EventMapper<T> mapper;
 
   /** At most the events of one chunk of the response. */
   private final Deque<LiveEvent> waiting = new ArrayDeque<>();
@@ -38,6 +38,7 @@ final class EventStream<T> implements ReadStream<T> {
   private boolean delivering;
   private boolean reading;
   private boolean mapping;
+  private boolean isWoken;
   private volatile boolean ended;
 
   /** Whether a node has sent an event. It has fixed the point from which nothing is missed. */
@@ -49,7 +50,7 @@ final class EventStream<T> implements ReadStream<T> {
   /** The last event whose mapping has failed temporarily, or null. */
   private LiveEvent retried;
 
-  private Backoff backoff;
+  private RetryDelay backoff;
 
   /** Completes when the stream loses its handler or ends; null while it has no handler. */
   private Promise<Void> released;
@@ -57,16 +58,21 @@ final class EventStream<T> implements ReadStream<T> {
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
    */
-  EventStream(
-      Context context,
-      SignedRequests requests,
-      String after,
-      Function<LiveEvent, Future<List<T>>> mapper) {
+  EventStream(Context context, SignedRequests requests, String after, EventMapper<T> mapper) {
     this.context = NettyContext.of(context);
     this.requests = requests;
-    this.source = new EventSource(requests, after);
+    this.source = new EventSource(requests, after, mapper::mayPass);
     this.cursor = after;
     this.mapper = mapper;
+    mapper.attach(this::wake);
+  }
+
+  private void wake() {
+    try {
+      onContext(() -> isWoken = true);
+    } catch (RejectedExecutionException vertxIsClosed) {
+      ended = true;
+    }
   }
 
   @Override
@@ -160,9 +166,10 @@ final class EventStream<T> implements ReadStream<T> {
       return;
     }
     delivering = true;
-    while (isWanted() && !mapping && !(results.isEmpty() && waiting.isEmpty())) {
+    while (isWanted() && !mapping && (isWoken || !results.isEmpty() || !waiting.isEmpty())) {
       if (results.isEmpty()) {
-        map(waiting.poll());
+        isWoken &= !waiting.isEmpty();
+        map(waiting.isEmpty() ? new LiveEvent.Checkpoint(cursor) : waiting.poll());
       } else {
         demand = demand == Long.MAX_VALUE ? demand : demand - 1;
         // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
@@ -190,7 +197,7 @@ final class EventStream<T> implements ReadStream<T> {
     if (result.succeeded()) {
       cursor = event.cursor();
       results.addAll(result.result());
-    } else if (Retries.isTemporary(result.cause())) {
+    } else if (mapper.isTemporary(result.cause())) {
       retry(event, result.cause());
     } else {
       fail(result.cause());
@@ -204,7 +211,7 @@ final class EventStream<T> implements ReadStream<T> {
     waiting.addFirst(event);
     if (event != retried) {
       retried = event;
-      backoff = new Backoff();
+      backoff = new RetryDelay();
       source.interrupt(failure);
       waiting.addFirst(new Interrupted(cursor, failure.getMessage()));
     }

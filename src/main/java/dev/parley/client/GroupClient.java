@@ -4,6 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.content.Content;
 import dev.parley.client.media.ProfilePicture;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
@@ -32,12 +33,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, changes and reads groups and channels for one user. Each op references the heads that
  * the node knows; if the heads change in the meantime, the op is signed again.
  */
 @Stable
+@NullMarked
 public final class GroupClient {
 
   /** A client that encrypts adds nobody to a group of this size, and nodes let nobody join it. */
@@ -56,7 +60,7 @@ public final class GroupClient {
   private final OpSender sender;
 
   /** Null if the device keeps no ops. */
-  private final OpStore store;
+  private final @Nullable OpStore store;
 
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
@@ -116,21 +120,21 @@ public final class GroupClient {
     }
   }
 
-  /** The ops that a device keeps, so that no node can take back a removal. */
+  /** The ops that a device keeps, so that no node can take back a removal or lose a change. */
   @Internal
   public interface OpStore {
 
     /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
     Future<History> read(Hash chat);
 
-    /** Keeps an op of the user. Its ancestors have been read. */
-    Future<Void> keep(MemberOp op);
+    /** Keeps ops of the user in one group, unless the device lacks the op that created it. */
+    Future<Void> keep(List<MemberOp> ops);
 
     /** Is told that the user has added somebody, or has joined. It never fails. */
     Future<Void> added(Hash chat, Address user);
   }
 
-  GroupClient(SignedRequests requests, OpStore store, JoinBudget budget) {
+  GroupClient(SignedRequests requests, @Nullable OpStore store, @Nullable JoinBudget budget) {
     this.requests = requests;
     this.store = store;
     this.sender = new OpSender(requests, chat -> members(chat, 1, null), store, budget);
@@ -196,9 +200,8 @@ public final class GroupClient {
   }
 
   /**
-   * Adds a member, or gives one another role. The groups of a {@code ChatClient} or {@code
-   * EncryptedClient} also give the newcomer the history, and fail with {@link Malformed} above
-   * {@link #MAX_MEMBERS}.
+   * Adds a member, or gives one another role. The groups of a {@code ChatClient} also give the
+   * newcomer the history, and fail with {@link Malformed} above {@link #MAX_MEMBERS}.
    */
   public Future<Receipt> add(Hash chat, Address target, Role role) {
     Future<?> checked =
@@ -316,7 +319,7 @@ public final class GroupClient {
    *
    * @param after the {@code next} of the page before, null for the first
    */
-  public Future<MemberPage> members(Hash chat, int limit, String after) {
+  public Future<MemberPage> members(Hash chat, int limit, @Nullable String after) {
     return requests
         .get(
             "/groups/" + chat + "/members" + SignedRequests.page(limit, after),
@@ -325,6 +328,7 @@ public final class GroupClient {
   }
 
   /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
+  @Internal
   public Future<List<MemberOp>> ops(Hash chat) {
     return store == null
         ? history(chat, History.NONE).map(history -> history.requireComplete().ops())

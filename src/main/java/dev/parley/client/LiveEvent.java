@@ -1,26 +1,31 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event of {@link ParleyClient#events}. Its records are verified; all other fields are only the
  * node's claims.
  */
 @Stable
+@NullMarked
 public sealed interface LiveEvent {
 
   /**
    * The cursor for resuming the stream after this event, even after a restart of the program. Null
    * until a node has answered.
    */
-  String cursor();
+  @Nullable String cursor();
 
   /**
    * A message.
@@ -28,7 +33,7 @@ public sealed interface LiveEvent {
    * @param chat the recipient for a reply
    * @param own whether the user sent it, from here or from another device
    */
-  record NewMessage(String cursor, Recipient chat, boolean own, Message message)
+  record NewMessage(@Nullable String cursor, Recipient chat, boolean own, Message message)
       implements LiveEvent {}
 
   /**
@@ -36,9 +41,20 @@ public sealed interface LiveEvent {
    *
    * @param standing the user's current role in the group; null if the user is not a member
    */
-  record GroupChange(String cursor, MemberOp op, Role standing) implements LiveEvent {
+  record GroupChange(@Nullable String cursor, @Internal MemberOp op, @Nullable Role standing)
+      implements LiveEvent {
 
-    /** Whether the op is of a roster, which is no conversation. */
+    /** The id of the group, or of the network. */
+    public Hash chat() {
+      return op.chat();
+    }
+
+    /** Who has made the change. */
+    public Address author() {
+      return op.author();
+    }
+
+    /** Whether it is about a private network, which is no conversation. */
     public boolean isOfNetwork() {
       return op.kind() == ChatKind.NETWORK;
     }
@@ -50,11 +66,18 @@ public sealed interface LiveEvent {
    * @param position the hlc of the last message read
    * @param timeMs when a node received this position, in Unix milliseconds
    */
-  record ReadPosition(String cursor, Recipient chat, Address reader, long position, long timeMs)
+  record ReadPosition(
+      @Nullable String cursor, Recipient chat, Address reader, long position, long timeMs)
       implements LiveEvent {}
 
   /** A new identity of the user, or of somebody with whom the user chats. */
-  record NewIdentity(String cursor, Identity identity) implements LiveEvent {}
+  record NewIdentity(@Nullable String cursor, @Internal Identity identity) implements LiveEvent {
+
+    /** Whose name, picture or key may have changed. */
+    public Address user() {
+      return identity.author();
+    }
+  }
 
   /**
    * Somebody else is typing. Show it for {@link #SHOWN}, or until a message of that user arrives.
@@ -62,26 +85,27 @@ public sealed interface LiveEvent {
    *
    * @param ts the signed time. A message with a later one may arrive first, and ends the typing.
    */
-  record Typing(String cursor, Recipient chat, Address author, long ts) implements LiveEvent {
+  record Typing(@Nullable String cursor, Recipient chat, Address author, long ts)
+      implements LiveEvent {
 
     public static final Duration SHOWN = Duration.ofSeconds(7);
   }
 
   /** All missed events have been delivered; the following events are live. */
-  record Ready(String cursor) implements LiveEvent {}
+  record Ready(@Nullable String cursor) implements LiveEvent {}
 
   /** A new cursor after minutes without events. Save it, since old cursors expire. */
-  record Checkpoint(String cursor) implements LiveEvent {}
+  record Checkpoint(@Nullable String cursor) implements LiveEvent {}
 
   /** Some events are permanently lost: reload the lists. {@link Ready} follows. */
-  record Resync(String cursor, String reason) implements LiveEvent {}
+  record Resync(@Nullable String cursor, String reason) implements LiveEvent {}
 
   /**
    * No node is reachable, or able to answer. The stream keeps retrying, and emits {@link Ready}
    * when it is back.
    */
-  record Interrupted(String cursor, String reason) implements LiveEvent {}
+  record Interrupted(@Nullable String cursor, String reason) implements LiveEvent {}
 
   /** A node sent something that does not verify. Do not show it to users. */
-  record Rejected(String cursor, String type, String reason) implements LiveEvent {}
+  record Rejected(@Nullable String cursor, String type, String reason) implements LiveEvent {}
 }

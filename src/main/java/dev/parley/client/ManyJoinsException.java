@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A change was not made, because it would confirm unusually many joins. Revoking a link or removing
@@ -8,6 +9,7 @@ import dev.parley.base.Stable;
  * user. Then throw them out instead, or try again with {@link ParleyClient#allowingManyJoins}.
  */
 @Stable
+@NullMarked
 public final class ManyJoinsException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

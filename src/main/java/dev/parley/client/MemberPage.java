@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -7,6 +8,8 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of a group's members.
@@ -15,8 +18,14 @@ import java.util.List;
  * @param next the cursor of the next page, null at the end
  */
 @Stable
+@NullMarked
 public record MemberPage(
-    Hash chat, ChatKind kind, String title, List<Hash> heads, List<Member> members, String next) {
+    Hash chat,
+    ChatKind kind,
+    String title,
+    List<Hash> heads,
+    List<Member> members,
+    @Nullable String next) {
 
   /**
    * One member.
@@ -32,9 +41,9 @@ public record MemberPage(
       Role role,
       long since,
       Address addedBy,
-      Address inviter,
+      @Nullable Address inviter,
       int rank,
-      ReadPosition read) {
+      @Internal @Nullable ReadPosition read) {
 
     /** The user who added the member, or who made the link by which the member came. */
     public Address invitedBy() {

@@ -2,6 +2,8 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects messages of a chat.
@@ -14,11 +16,18 @@ import dev.parley.protocol.Address;
  * @param addressee selects the messages that are addressed to this user; null for all others
  */
 @Stable
+@NullMarked
 public record MessageFilter(
-    int limit, String after, long fromMs, long toMs, boolean oldestFirst, Address addressee) {
+    int limit,
+    @Nullable String after,
+    long fromMs,
+    long toMs,
+    boolean oldestFirst,
+    @Nullable Address addressee) {
 
   /** Selects messages that are addressed to nobody in particular. */
-  public MessageFilter(int limit, String after, long fromMs, long toMs, boolean oldestFirst) {
+  public MessageFilter(
+      int limit, @Nullable String after, long fromMs, long toMs, boolean oldestFirst) {
     this(limit, after, fromMs, toMs, oldestFirst, null);
   }
 
@@ -27,12 +36,12 @@ public record MessageFilter(
   }
 
   /** The oldest messages after a cursor, or of the whole chat if it is null. */
-  public static MessageFilter since(String cursor, int limit) {
+  public static MessageFilter since(@Nullable String cursor, int limit) {
     return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true);
   }
 
   /** The next page, after one whose {@code next} is {@code cursor}. */
-  public MessageFilter next(String cursor) {
+  public MessageFilter next(@Nullable String cursor) {
     return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst, addressee);
   }
 

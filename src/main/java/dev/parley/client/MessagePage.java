@@ -1,9 +1,12 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of messages.
@@ -15,8 +18,12 @@ import java.util.List;
  *     groups
  */
 @Stable
+@NullMarked
 public record MessagePage(
-    List<Message> messages, List<Rejected> rejected, String next, ReadPosition peerRead) {
+    List<Message> messages,
+    List<Rejected> rejected,
+    @Nullable String next,
+    @Internal @Nullable ReadPosition peerRead) {
 
   /**
    * A message that does not verify.

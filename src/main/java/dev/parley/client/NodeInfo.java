@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.Map;
  * @param limits limits by their name in the API
  * @param isPrivate whether it serves only the members of a network
  */
-@Stable
 public record NodeInfo(
     NodeId peerId,
     List<String> addresses,

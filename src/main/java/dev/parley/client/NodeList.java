@@ -111,7 +111,7 @@ public final class NodeList {
   }
 
   /** False only after the node has said that it has none. */
-  boolean mayHaveSiblings(URI node) {
+  public boolean mayHaveSiblings(URI node) {
     return hasSiblings.getOrDefault(node, true);
   }
 

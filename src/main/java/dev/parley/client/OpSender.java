@@ -1,6 +1,8 @@
 package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.GroupClient.OpStore;
 import dev.parley.protocol.ChatKind;
@@ -212,36 +214,30 @@ public final class OpSender {
 
   /** Sends a chain of ops in order; returns the receipt of the first op. */
   private Future<Receipt> postAll(List<MemberOp> ops, int each) {
-    Future<Receipt> done = post(ops.subList(0, Math.min(ops.size(), each)), false);
-    for (int from = each; from < ops.size(); from += each) {
-      List<MemberOp> some = ops.subList(from, Math.min(ops.size(), from + each));
-      done = done.compose(first -> post(some, false).map(first));
-    }
-    return done;
+    return AsyncLoop.map(Chunks.of(ops, each), some -> post(some, false))
+        .map(receipts -> receipts.get(0));
   }
 
-  /** Sends one op. The removal of another user is kept, since the node could hide it later. */
+  /**
+   * Sends one op. The removal of another user must take effect here: the node could hide it later.
+   */
   Future<Receipt> post(MemberOp op, boolean undo) {
-    boolean isKept = op.type() == OpType.REMOVE && !op.isLeave() && op.kind() != ChatKind.NETWORK;
-    if (store == null || !isKept) {
+    boolean isRemoval =
+        op.type() == OpType.REMOVE && !op.isLeave() && op.kind() != ChatKind.NETWORK;
+    // Revoking must work in a group whose ops can't be loaded.
+    if (store == null || !isRemoval || op.role() == Role.INVITATION) {
       return post(List.of(op), undo);
-    }
-    if (op.role() == Role.INVITATION) {
-      // Revoking must work in a group whose ops can't be loaded, so keeping it may fail.
-      return post(List.of(op), undo).compose(receipt -> keep(op, receipt).otherwise(receipt));
     }
     return store
         .read(op.chat())
         // Without its ancestors, the kept op would have no effect.
         .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
-        .compose(complete -> post(List.of(op), undo))
-        .compose(receipt -> keep(op, receipt));
+        .compose(complete -> post(List.of(op), undo));
   }
 
-  private Future<Receipt> keep(MemberOp op, Receipt receipt) {
-    return store.keep(op.stamped(receipt.hlc())).map(receipt);
-  }
+  private record Posted(Receipt receipt, List<MemberOp> ops) {}
 
+  /** The device keeps the ops at once, so it can hand them back even if their events never come. */
   private Future<Receipt> post(List<MemberOp> ops, boolean undo) {
     MemberOp last = ops.get(ops.size() - 1);
     return requests
@@ -254,8 +250,13 @@ public final class OpSender {
               JsonObject body = new JsonObject().put("ops", signed);
               return undo ? body.put("undo", true) : body;
             },
-            json -> AnswerReader.opReceipt(json, ops))
-        .onSuccess(first -> newest.put(last.chat(), last.key()));
+            json -> new Posted(AnswerReader.opReceipt(json, ops), AnswerReader.stamped(json, ops)))
+        .onSuccess(first -> newest.put(last.chat(), last.key()))
+        .compose(posted -> keep(posted.ops).map(posted.receipt));
+  }
+
+  private Future<Void> keep(List<MemberOp> ops) {
+    return store == null || ops.isEmpty() ? Future.succeededFuture() : store.keep(ops);
   }
 
   /** The same op with the same id, signed for the node that gets it. */

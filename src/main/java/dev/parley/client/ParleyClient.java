@@ -4,7 +4,9 @@ import dev.parley.base.Chunks;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.client.Draft.Conditions;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Draft.Conditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -32,8 +34,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client for the HTTP API of one or more nodes, for one user. Thread-safe.
@@ -44,30 +48,41 @@ import java.util.function.LongSupplier;
  * was lost fails with {@link UnconfirmedException}.
  */
 @Stable
+@NullMarked
 public final class ParleyClient {
 
   /** The most identities that a node returns for one request. */
   public static final int IDENTITIES_PER_REQUEST = 256;
 
   /** Null for a blocking client. */
-  private final Vertx vertx;
+  private final @Nullable Vertx vertx;
 
   private final SignedRequests requests;
   private final GroupClient groups;
 
   /** Null if the device keeps no ops. */
-  private final GroupClient.OpStore ops;
+  private final GroupClient.@Nullable OpStore ops;
 
   /** Null if the user has agreed to any number of joins. */
-  private final JoinBudget joins;
+  private final @Nullable JoinBudget joins;
 
-  private ParleyClient(Vertx vertx, SignedRequests requests) {
-    this(vertx, requests, null, new JoinBudget());
+  private final Procedures procedures;
+  private final Consumer<Message> onStored;
+
+  ParleyClient(@Nullable Vertx vertx, SignedRequests requests) {
+    this(vertx, new Procedures(vertx), requests, null, new JoinBudget(), stored -> {});
   }
 
   private ParleyClient(
-      Vertx vertx, SignedRequests requests, GroupClient.OpStore ops, JoinBudget joins) {
+      @Nullable Vertx vertx,
+      Procedures procedures,
+      SignedRequests requests,
+      GroupClient.@Nullable OpStore ops,
+      @Nullable JoinBudget joins,
+      Consumer<Message> onStored) {
     this.vertx = vertx;
+    this.procedures = procedures;
+    this.onStored = onStored;
     this.requests = requests;
     this.ops = ops;
     this.joins = joins;
@@ -101,6 +116,7 @@ public final class ParleyClient {
   }
 
   /** The node's description, cached after the first call. */
+  @Internal
   public Future<NodeInfo> node() {
     return requests.node();
   }
@@ -134,20 +150,32 @@ public final class ParleyClient {
 
   /** Sends a message. */
   public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
-    return send(to, draft, concern, 0);
+    return send(to, draft, concern, Conditions.NONE);
   }
 
-  /** Sends a message that replaces one with this signed time, and so must be signed later. */
-  @Internal
-  public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern, long replacedTs) {
-    return send(to, draft, concern, replacedTs, Conditions.NONE);
-  }
-
-  /** The same, but it fails with {@code moved_on} if one of the conditions does not hold. */
+  /** Sends a message that fails with {@code moved_on} if one of the conditions does not hold. */
   @Internal
   public Future<Receipt> send(
-      Recipient to, Draft draft, WriteConcern concern, long replacedTs, Conditions conditions) {
-    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions);
+      Recipient to, Draft draft, WriteConcern concern, Conditions conditions) {
+    return send(to, draft, concern, 0, conditions, signed -> {});
+  }
+
+  /**
+   * The same with more control.
+   *
+   * @param replacedTs the signed time of a message that it replaces, so that it is signed later
+   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
+   *     sent.
+   */
+  @Internal
+  public Future<Receipt> send(
+      Recipient to,
+      Draft draft,
+      WriteConcern concern,
+      long replacedTs,
+      Conditions conditions,
+      Consumer<Message> onSigned) {
+    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions, onSigned);
   }
 
   /** Sends a message whose answer was lost again, with the same id but with other conditions. */
@@ -158,11 +186,16 @@ public final class ParleyClient {
       Draft draft,
       WriteConcern concern,
       Conditions conditions) {
-    return send(to, draft, concern, lost::ts, conditions);
+    return send(to, draft, concern, lost::ts, conditions, signed -> {});
   }
 
   private Future<Receipt> send(
-      Recipient to, Draft draft, WriteConcern concern, LongSupplier time, Conditions conditions) {
+      Recipient to,
+      Draft draft,
+      WriteConcern concern,
+      LongSupplier time,
+      Conditions conditions,
+      Consumer<Message> onSigned) {
     boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
     JsonObject body = new JsonObject().put("msg_type", draft.type());
     if (!controlOnly) {
@@ -172,7 +205,7 @@ public final class ParleyClient {
       body.put("control", RecordJson.base64(draft.control()));
     }
     RecordJson.put(body, draft.directive());
-    conditions.addTo(body);
+    RecordJson.put(body, conditions);
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     return kindOf(to)
         .compose(
@@ -182,8 +215,15 @@ public final class ParleyClient {
                     path + concern.query(),
                     time,
                     signed -> message(to, kind, draft, signed),
+                    onSigned,
                     body,
-                    (json, message) -> AnswerReader.receipt(json, "msg_id", message)));
+                    this::stored));
+  }
+
+  private Receipt stored(JsonObject answer, Message message) {
+    Receipt receipt = AnswerReader.receipt(answer, "msg_id", message);
+    onStored.accept(message.stamped(receipt.hlc()));
+    return receipt;
   }
 
   private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
@@ -245,12 +285,14 @@ public final class ParleyClient {
    *
    * @param after the {@code next} of the previous page, null for the first
    */
-  public Future<ConversationPage> conversations(int limit, String after) {
+  public Future<ConversationPage> conversations(int limit, @Nullable String after) {
     return conversations(InboxFilter.ALL, limit, after);
   }
 
   /** Lists only accepted conversations, or only requests. */
-  public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
+  @Internal
+  public Future<ConversationPage> conversations(
+      InboxFilter only, int limit, @Nullable String after) {
     String query =
         SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
     return requests
@@ -299,7 +341,18 @@ public final class ParleyClient {
   /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
   @Internal
   public ParleyClient keeping(GroupClient.OpStore ops) {
-    return new ParleyClient(vertx, requests, ops, joins);
+    return new ParleyClient(vertx, procedures, requests, ops, joins, onStored);
+  }
+
+  /**
+   * A client on the same connections that reports each message of its own that a node has stored.
+   *
+   * @param listener gets it with its stamp, before the sender does. It may block, and must not
+   *     throw.
+   */
+  @Internal
+  public ParleyClient reportingTo(Consumer<Message> listener) {
+    return new ParleyClient(vertx, procedures, requests, ops, joins, listener);
   }
 
   /**
@@ -307,7 +360,7 @@ public final class ParleyClient {
    * one change, after the user has agreed.
    */
   public ParleyClient allowingManyJoins() {
-    return new ParleyClient(vertx, requests, ops, null);
+    return new ParleyClient(vertx, procedures, requests, ops, null, onStored);
   }
 
   /**
@@ -328,6 +381,7 @@ public final class ParleyClient {
   }
 
   /** Publishes the user's identity, at most 8 KiB. */
+  @Internal
   public Future<Receipt> putIdentity(Bytes blob) {
     return putIdentity(blob, 0);
   }
@@ -338,6 +392,7 @@ public final class ParleyClient {
    *
    * @param replacedTs the signed time of the known identity
    */
+  @Internal
   public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
     JsonObject body = new JsonObject().put("blob", RecordJson.base64(blob));
     return requests.write(
@@ -350,6 +405,7 @@ public final class ParleyClient {
   }
 
   /** Gets and verifies a user's identity; empty if there is none. */
+  @Internal
   public Future<Optional<Identity>> identity(Address user) {
     return requests
         .get("/identity/" + user, json -> Optional.of(AnswerReader.identity(json, user)))
@@ -361,6 +417,7 @@ public final class ParleyClient {
   }
 
   /** Gets and verifies the identities of the users who have one, with a request for each 256. */
+  @Internal
   public Future<Map<Address, Identity>> identities(Collection<Address> users) {
     return identities(users, Map.of());
   }
@@ -370,6 +427,7 @@ public final class ParleyClient {
    *
    * @param versions the versions of those identities
    */
+  @Internal
   public Future<Map<Address, Identity>> identities(
       Collection<Address> users, Map<Address, Identity.Version> versions) {
     List<Address> all = List.copyOf(new TreeSet<>(users));
@@ -423,17 +481,13 @@ public final class ParleyClient {
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now
    */
-  public ReadStream<LiveEvent> events(String after) {
+  public ReadStream<LiveEvent> events(@Nullable String after) {
     return events(after, event -> Future.succeededFuture(List.of(event)));
   }
 
-  /**
-   * The same, with each event replaced by what {@code mapper} makes of it. The mapper gets the next
-   * event only after it has completed. If its failure is temporary, it gets an {@link
-   * LiveEvent.Interrupted} and later the same event again. Any other failure ends the stream.
-   */
+  /** The same, with each event replaced by what {@code mapper} makes of it. */
   @Internal
-  public <T> ReadStream<T> events(String after, Function<LiveEvent, Future<List<T>>> mapper) {
+  public <T> ReadStream<T> events(@Nullable String after, EventMapper<T> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
     }
@@ -452,7 +506,8 @@ public final class ParleyClient {
   /** A client on the same connections that signs with another key, such as that of a link. */
   @Internal
   public ParleyClient signedBy(SigningKey key) {
-    return new ParleyClient(vertx, requests.signedBy(key));
+    return new ParleyClient(
+        vertx, procedures, requests.signedBy(key), null, new JoinBudget(), stored -> {});
   }
 
   /** Signs and sends requests that this class has no method for. */
@@ -478,8 +533,15 @@ public final class ParleyClient {
     return requests.compute(work);
   }
 
+  /** Runs code that waits for answers. */
+  @Internal
+  public Procedures procedures() {
+    return procedures;
+  }
+
   /** Closes the client's connections. */
   public Future<Void> close() {
+    procedures.close();
     return requests.close();
   }
 

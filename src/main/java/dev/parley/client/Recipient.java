@@ -1,13 +1,19 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.Message;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
 
 /** The recipient of a message: a user, or a group or channel. */
 @Stable
+@NullMarked
 public sealed interface Recipient {
 
   /** One other user. */
@@ -51,6 +57,16 @@ public sealed interface Recipient {
 
   /** The chat that {@code self} has with the recipient. */
   Hash chat(Address self);
+
+  /** The chat of a message, as one of its readers or its author names it. */
+  @Internal
+  static Recipient of(Message message, Address self) {
+    if (message.kind() != ChatKind.DM) {
+      return new Group(message.chat());
+    }
+    return new Peer(
+        message.author().equals(self) ? Objects.requireNonNull(message.peer()) : message.author());
+  }
 
   /** Parses a user's address or the chat id of a group or channel. */
   static Recipient parse(String text) {

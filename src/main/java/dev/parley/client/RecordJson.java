@@ -3,6 +3,7 @@ package dev.parley.client;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -110,6 +111,18 @@ public final class RecordJson {
     }
     json.put("ts", op.signed().originTs()).put("sig", op.signed().signature().toHex());
     return json.put("sig_version", op.signed().version());
+  }
+
+  /** An op as a node lists it. */
+  public static JsonObject listedOp(MemberOp op) {
+    JsonObject json = op(op).put("op_id", op.key().toHex()).put("chat_id", op.chat().toHex());
+    json.put("author", op.author().toString()).put("hlc", Long.toString(op.hlc()));
+    return putSigned(json, op.signed());
+  }
+
+  /** Whether a record has the signature of its author. One from an archive has none. */
+  public static boolean isSigned(SignedRecord record) {
+    return SIGNATURES.verify(record);
   }
 
   /**
@@ -262,5 +275,25 @@ public final class RecordJson {
 
   public static String base64(Bytes bytes) {
     return Base64.getEncoder().encodeToString(bytes.view());
+  }
+
+  /** Adds the conditions of a message to the body of its request. */
+  static void put(JsonObject body, Draft.Conditions conditions) {
+    JsonObject json = new JsonObject();
+    if (conditions.opsCursor() != null) {
+      json.put("ops", conditions.opsCursor());
+    }
+    if (conditions.rosterCursor() != null) {
+      json.put("roster", conditions.rosterCursor());
+    }
+    if (conditions.identities() != null) {
+      json.put("identities", versions(conditions.identities()));
+    }
+    if (conditions.record() != null) {
+      json.put("record", conditions.record().toHex());
+    }
+    if (!json.isEmpty()) {
+      body.put("if", json);
+    }
   }
 }

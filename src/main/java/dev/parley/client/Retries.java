@@ -34,7 +34,7 @@ public final class Retries {
 
   private final SignedRequests requests;
   private final Duration limit;
-  private final Backoff backoff = new Backoff();
+  private final RetryDelay backoff = new RetryDelay();
   private final long startNanos = System.nanoTime();
   private boolean repeated;
   private int failures;

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -237,15 +238,16 @@ public final class SignedRequests {
       Function<Signed, R> content,
       JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
-    return write(method, path, () -> tsAfter(replacedTs), content, body, parser);
+    return write(method, path, () -> tsAfter(replacedTs), content, record -> {}, body, parser);
   }
 
-  /** The same with a source of the signed time. */
+  /** The same with a source of the signed time, and a listener that gets each signed form. */
   <R extends SignedRecord, T> Future<T> write(
       String method,
       String path,
       LongSupplier time,
       Function<Signed, R> content,
+      Consumer<R> onSigned,
       JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
     byte[] bytes = body == null ? null : utf8(body);
@@ -256,6 +258,7 @@ public final class SignedRequests {
           R before = last.get();
           boolean isNew = before == null || attempts.renew();
           R record = author.record(isNew ? time.getAsLong() : before.signed().originTs(), content);
+          onSigned.accept(record);
           last.set(record);
           return new Outgoing(record.signed(), bytes);
         };

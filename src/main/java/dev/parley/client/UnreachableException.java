@@ -13,9 +13,11 @@ import java.net.UnknownHostException;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** The node did not respond: it does not run, or the connection failed. */
 @Stable
+@NullMarked
 public final class UnreachableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -68,7 +70,9 @@ public final class UnreachableException extends RuntimeException {
     if (root(cause) instanceof UnknownHostException) {
       return "the name of the proxy is not known";
     }
-    return cause instanceof ConnectException ? cause.getMessage() : reason(cause);
+    return cause instanceof ConnectException && cause.getMessage() != null
+        ? cause.getMessage()
+        : reason(cause);
   }
 
   private static String reason(Throwable cause) {

@@ -2,9 +2,11 @@ package dev.parley.client;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
 
 /** How long a send waits. */
 @Stable
+@NullMarked
 public enum WriteConcern {
   /** Until the node has stored the message. */
   ACCEPTED(""),

@@ -1,6 +1,7 @@
 package dev.parley.crypto;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
@@ -14,15 +15,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Random;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A link that lets its holder into a group or a network: {@code https://HOST/#join=CODE}. The code
  * is a secret, since the invitation's key derives from it.
  */
 @Stable
+@NullMarked
 public final class JoinLink {
 
   /** Where a link leads. Its number in the code is its ordinal plus one. */
+  @Internal
   public enum Form {
     /** To the network, and to a dialog with the link's maker. */
     PERSON,
@@ -50,6 +54,7 @@ public final class JoinLink {
    * @param to the maker's address, the group's id or the network id
    * @param expires the value of the invitation's term
    */
+  @Internal
   public static JoinLink derive(URI node, Form form, Bytes to, SigningKey maker, long expires) {
     byte[] lead = lead(form, to);
     ByteBuffer input = ByteBuffer.allocate(32 + 1 + lead.length + Long.BYTES);
@@ -62,6 +67,7 @@ public final class JoinLink {
    *
    * @param to the maker's address, the group's id or the network id
    */
+  @Internal
   public static JoinLink random(URI node, Form form, Bytes to, Random secure) {
     byte[] secret = new byte[SECRET_BYTES];
     secure.nextBytes(secret);
@@ -119,11 +125,13 @@ public final class JoinLink {
     return node;
   }
 
+  @Internal
   public Form form() {
     return Form.values()[code[0] - 1];
   }
 
   /** The maker's address, or the first 16 bytes of the id of the group or the network. */
+  @Internal
   public Bytes lead() {
     return Bytes.of(Arrays.copyOfRange(code, 1 + SECRET_BYTES, code.length));
   }
@@ -134,6 +142,7 @@ public final class JoinLink {
   }
 
   /** The invitation's key. */
+  @Internal
   public SigningKey key() {
     return SigningKey.of(hash("parley/link/1", code));
   }

@@ -1,6 +1,5 @@
 package dev.parley.crypto;
 
-import dev.parley.base.Stable;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Arrays;
@@ -12,7 +11,6 @@ import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.MnemonicUtils;
 
 /** Recovery words for a user's keys: BIP-39, with the BIP-44 path of Ethereum wallets. */
-@Stable
 public final class Mnemonic {
 
   private static final int PURPOSE = 44;

@@ -1,13 +1,16 @@
 package dev.parley.crypto;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import java.security.SecureRandom;
+import org.jspecify.annotations.NullMarked;
 
 /** A user's private key. */
 @Stable
+@NullMarked
 public final class SigningKey {
 
   private final Secp256k1 curve;
@@ -51,6 +54,7 @@ public final class SigningKey {
    * @param version {@link dev.parley.protocol.SigningString#PLAIN} or {@link
    *     dev.parley.protocol.SigningString#PERSONAL_SIGN}
    */
+  @Internal
   public Signature sign(int version, byte[] text) {
     return Signature.of(curve.signRecoverable(TextDigest.of(version, text), privateKey));
   }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.base.SecretFile;
-import dev.parley.base.Stable;
 import dev.parley.base.secp256k1.Secp256k1;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +24,6 @@ import javax.crypto.spec.SecretKeySpec;
  * A user's key in a file encrypted with a passphrase: Web3 Secret Storage version 3, the format of
  * Ethereum wallets.
  */
-@Stable
 public final class Wallet {
 
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -50,43 +50,7 @@ public record ConnectionLimits(
         hostMemory);
   }
 
-  public ConnectionLimits withHostMemory(long hostMemory) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory,
-        hostMemory);
-  }
-
   public ConnectionLimits withPerAddress(int perAddress) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory,
-        hostMemory);
-  }
-
-  public ConnectionLimits withPendingInbound(int pendingInbound) {
-    return new ConnectionLimits(
-        lowWater,
-        highWater,
-        hardLimit,
-        perAddress,
-        pendingInbound,
-        streamsPerConnection,
-        connectionMemory,
-        hostMemory);
-  }
-
-  public ConnectionLimits withStreamsPerConnection(int streamsPerConnection) {
     return new ConnectionLimits(
         lowWater,
         highWater,

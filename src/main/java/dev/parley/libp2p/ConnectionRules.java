@@ -32,14 +32,6 @@ public record ConnectionRules(
     return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }
 
-  public ConnectionRules withDeniedNetworks(List<IpNetwork> deniedNetworks) {
-    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
-  }
-
-  public ConnectionRules withAllowedPeers(List<PeerId> allowedPeers) {
-    return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
-  }
-
   public ConnectionRules withDeniedPeers(List<PeerId> deniedPeers) {
     return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }

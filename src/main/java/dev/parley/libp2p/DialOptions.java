@@ -22,15 +22,4 @@ public record DialOptions(
 
   public static final DialOptions DEFAULT =
       new DialOptions(32, 1_024, 8, 10_000, 250, 5_000, 300_000);
-
-  public DialOptions withParallel(int parallel) {
-    return new DialOptions(
-        parallel,
-        queued,
-        addresses,
-        timeoutMillis,
-        staggerMillis,
-        firstBackoffMillis,
-        longestBackoffMillis);
-  }
 }

@@ -1,9 +1,9 @@
 package dev.parley.libp2p;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.wire.Varint;
-import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

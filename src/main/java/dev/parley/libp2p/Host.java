@@ -81,7 +81,7 @@ public interface Host {
    *
    * @param open creates the listener, given the handler of its links
    */
-  <T extends Transport.Listener> T listen(Function<Consumer<Link>, T> open);
+  <T extends Transport.Listener> T listen(Function<Consumer<RawConnection>, T> open);
 
   /** Current numbers and counters. */
   HostStats stats();

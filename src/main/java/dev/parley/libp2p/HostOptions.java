@@ -57,8 +57,4 @@ public record HostOptions(
   public HostOptions withRules(ConnectionRules rules) {
     return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
   }
-
-  public HostOptions withDialling(DialOptions dialling) {
-    return new HostOptions(key, listen, announce, agentVersion, limits, rules, dialling);
-  }
 }

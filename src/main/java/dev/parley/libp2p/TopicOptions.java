@@ -21,15 +21,7 @@ public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring s
     }
   }
 
-  public TopicOptions withSubscribe(boolean subscribe) {
-    return new TopicOptions(subscribe, maxMessageSize, scoring);
-  }
-
   public TopicOptions withMaxMessageSize(int maxMessageSize) {
-    return new TopicOptions(subscribe, maxMessageSize, scoring);
-  }
-
-  public TopicOptions withScoring(TopicScoring scoring) {
     return new TopicOptions(subscribe, maxMessageSize, scoring);
   }
 }

@@ -14,10 +14,10 @@ public interface Transport {
   boolean reaches(Multiaddr address);
 
   /** Opens a link. A {@code /p2p/…} at the end of the address is ignored here. */
-  Future<Link> dial(Multiaddr address, long timeoutMillis);
+  Future<RawConnection> dial(Multiaddr address, long timeoutMillis);
 
   /** Listens; the handler gets each accepted link. */
-  Future<Listener> listen(Multiaddr address, Consumer<Link> accepted);
+  Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted);
 
   /** A listening socket. */
   interface Listener {

@@ -1,7 +1,7 @@
 package dev.parley.node;
 
-import dev.parley.http.server.HttpLimits;
-import dev.parley.store.db.OpenFiles;
+import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.store.db.OpenFiles;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.parley.node;
 
-import dev.parley.bus.Warning;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.node.bus.Warning;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,8 +1,8 @@
 package dev.parley.node;
 
-import dev.parley.http.HttpOptions;
-import dev.parley.http.push.PushOptions;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.push.PushOptions;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.netty.util.NetUtil;
 import java.net.IDN;
 import java.net.InetAddress;

@@ -11,7 +11,7 @@ import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.ScoreOptions;
-import dev.parley.replica.PeerByteLimit;
+import dev.parley.node.replication.intake.PeerByteLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,7 +62,7 @@ public record NetworkOptions(
   /** A gibibyte a second, which is as good as no limit. */
   static final int HIGHEST_KIB_PER_SECOND = 1 << 20;
 
-  static final int MAX_ADDRESSES = 64;
+  public static final int MAX_ADDRESSES = 64;
 
   /** Kademlia protects 20 connections; with a lower limit, closed ones would be dialled again. */
   static final int MIN_CONNECTIONS = 30;
@@ -138,7 +138,7 @@ public record NetworkOptions(
     return require(address, reachable, "/dns4/node.example.org/tcp/4001");
   }
 
-  static Multiaddr bootstrapPeer(Multiaddr address) {
+  public static Multiaddr bootstrapPeer(Multiaddr address) {
     boolean reachable =
         Reach.of(address) != Reach.NOWHERE && (address.peer() != null || address.isWebSocket());
     return require(
@@ -155,19 +155,19 @@ public record NetworkOptions(
   }
 
   /** The listen addresses that other machines can connect to. */
-  List<Multiaddr> listenBeyondLoopback() {
+  public List<Multiaddr> listenBeyondLoopback() {
     return listen.stream().filter(address -> !Reach.isLoopback(address)).toList();
   }
 
   /** Whether nodes on other machines can become peers, whatever their peer id. */
-  boolean isOpenToStrangers() {
+  public boolean isOpenToStrangers() {
     boolean reachable =
         !listenBeyondLoopback().isEmpty() || !listen.isEmpty() && !announce.isEmpty();
     return reachable && rules.allowedPeers().isEmpty() || dialsStrangers();
   }
 
   /** Whether this node looks for nodes on other machines and dials them, whatever their peer id. */
-  boolean dialsStrangers() {
+  public boolean dialsStrangers() {
     boolean searches = mdns || kademlia && !bootstrap.stream().allMatch(Reach::isLoopback);
     return searches && rules.allowedPeers().isEmpty();
   }
@@ -181,7 +181,7 @@ public record NetworkOptions(
   }
 
   /** The options of the libp2p host. */
-  HostOptions host(PrivateKey key, String agentVersion) {
+  public HostOptions host(PrivateKey key, String agentVersion) {
     return HostOptions.of(key)
         .withListen(listen)
         .withAnnounce(announce)
@@ -191,7 +191,7 @@ public record NetworkOptions(
   }
 
   /** The options of Kademlia. */
-  KademliaOptions kademliaOptions() {
+  public KademliaOptions kademliaOptions() {
     return KademliaOptions.DEFAULT
         .withProtocol("/p2p-mes/kad/1.0.0")
         .withIpLimits(KademliaOptions.DEFAULT.ipLimits().withExempt(sharedNetworks))
@@ -202,12 +202,12 @@ public record NetworkOptions(
    * The limit of bytes of an open node. Peer ids are free, so the peers of one machine share it,
    * except in the shared networks.
    */
-  PeerByteLimit byteLimit(Host host) {
+  public PeerByteLimit byteLimit(Host host) {
     return new PeerByteLimit(peerKibPerSecond, host.loop()::now, new Senders(host, sharedNetworks));
   }
 
   /** Adds the networks that are exempt from the IP colocation penalty to gossip's score options. */
-  ScoreOptions scoring(ScoreOptions options) {
+  public ScoreOptions scoring(ScoreOptions options) {
     return options.withColocationAllowed(sharedNetworks);
   }
 
@@ -215,48 +215,12 @@ public record NetworkOptions(
     return with(copy -> copy.listen = listen);
   }
 
-  public NetworkOptions withAnnounce(List<Multiaddr> announce) {
-    return with(copy -> copy.announce = announce);
-  }
-
-  public NetworkOptions withWebSocket(WebSocketMode webSocket) {
-    return with(copy -> copy.webSocket = webSocket);
-  }
-
-  public NetworkOptions withBootstrap(List<Multiaddr> bootstrap) {
-    return with(copy -> copy.bootstrap = bootstrap);
-  }
-
-  public NetworkOptions withKademlia(boolean kademlia) {
-    return with(copy -> copy.kademlia = kademlia);
-  }
-
-  public NetworkOptions withMdns(boolean mdns) {
-    return with(copy -> copy.mdns = mdns);
-  }
-
   public NetworkOptions withRememberPeers(boolean rememberPeers) {
     return with(copy -> copy.rememberPeers = rememberPeers);
   }
 
-  public NetworkOptions withShareLocalAddresses(boolean shareLocalAddresses) {
-    return with(copy -> copy.shareLocalAddresses = shareLocalAddresses);
-  }
-
-  public NetworkOptions withLimits(ConnectionLimits limits) {
-    return with(copy -> copy.limits = limits);
-  }
-
   public NetworkOptions withRules(ConnectionRules rules) {
     return with(copy -> copy.rules = rules);
-  }
-
-  public NetworkOptions withSyncInterval(Duration syncInterval) {
-    return with(copy -> copy.syncInterval = syncInterval);
-  }
-
-  public NetworkOptions withPeerKibPerSecond(int peerKibPerSecond) {
-    return with(copy -> copy.peerKibPerSecond = peerKibPerSecond);
   }
 
   private NetworkOptions with(Consumer<Copy> change) {

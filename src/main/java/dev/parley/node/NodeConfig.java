@@ -3,20 +3,20 @@ package dev.parley.node;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
-import dev.parley.http.HttpOptions;
-import dev.parley.http.HttpOptions.OperationsListener;
-import dev.parley.http.api.OtherNode;
-import dev.parley.http.events.StreamLimits;
-import dev.parley.http.pool.PoolOptions;
-import dev.parley.http.push.PushOptions;
-import dev.parley.http.server.HttpLimits;
-import dev.parley.http.server.RateLimit;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.cluster.ClusterOptions;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpOptions.OperationsListener;
+import dev.parley.node.http.api.OtherNode;
+import dev.parley.node.http.events.EventStreamLimits;
+import dev.parley.node.http.pool.PoolOptions;
+import dev.parley.node.http.push.PushOptions;
+import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.http.server.RateLimit;
+import dev.parley.node.http.tls.HttpsOptions;
+import dev.parley.node.store.db.Durability;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
-import dev.parley.store.db.Durability;
-import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.DatabindCodec;
 import java.io.IOException;
@@ -331,7 +331,7 @@ public record NodeConfig(
             settings.duration("http.request_timeout", defaults.request(), Duration.ofHours(1)));
   }
 
-  private static StreamLimits streams(Settings settings, StreamLimits defaults) {
+  private static EventStreamLimits streams(Settings settings, EventStreamLimits defaults) {
     return defaults.withCounts(
         settings.integer("http.limits.address_streams", defaults.perUser(), 1, 1_000_000),
         settings.integer("http.limits.ip_streams", defaults.perIp(), 1, 1_000_000));

@@ -5,7 +5,7 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.backup.Restore;
-import dev.parley.store.db.Repair;
+import dev.parley.node.store.db.Repair;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

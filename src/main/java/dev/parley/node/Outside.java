@@ -1,9 +1,9 @@
 package dev.parley.node;
 
-import dev.parley.http.HttpOptions;
-import dev.parley.http.server.LocalMachine;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.server.LocalMachine;
 import dev.parley.node.network.Exposure;
 import dev.parley.protocol.Access;
 import java.net.DatagramSocket;
@@ -13,7 +13,7 @@ import java.net.SocketException;
 import java.net.URI;
 
 /** Whether and where other machines can reach a process. */
-final class Outside {
+public final class Outside {
 
   /** An address for documentation. It is only looked up in the routing table. */
   private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.1", 9);
@@ -37,7 +37,7 @@ final class Outside {
   /**
    * The first setting that lets other machines reach the HTTP port, in words; null if none does.
    */
-  static String byHttpPort(ParleyOptions options) {
+  public static String byHttpPort(ParleyOptions options) {
     String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
     if (options.http().https().isOn()) {
       reason = "domain is " + options.http().https().domain();

@@ -2,12 +2,14 @@ package dev.parley.node;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
-import dev.parley.bus.Addresses;
-import dev.parley.bus.BusCodec;
 import dev.parley.crypto.JoinLink;
-import dev.parley.http.pages.Resources;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.BusCodec;
+import dev.parley.node.http.pages.Resources;
+import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
@@ -16,20 +18,26 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
 @Stable
+@NullMarked
 public final class Parley {
 
   private static final String VERSION = Resources.text("/version.txt").strip();
 
   private final Vertx vertx;
-  private final NodeVerticle node;
+  private final NodeParts parts;
+  private final Closers closers;
   private final String deployment;
 
-  private Parley(Vertx vertx, NodeVerticle node, String deployment) {
+  private Parley(Vertx vertx, NodeParts parts, Closers closers, String deployment) {
     this.vertx = vertx;
-    this.node = node;
+    this.parts = parts;
+    this.closers = closers;
     this.deployment = deployment;
   }
 
@@ -46,8 +54,19 @@ public final class Parley {
 
   private static Future<Parley> deploy(Vertx vertx, ParleyOptions options) {
     BusCodec.registerAll(vertx.eventBus());
-    NodeVerticle node = new NodeVerticle(options);
-    return vertx.deployVerticle(node).map(deployment -> new Parley(vertx, node, deployment));
+    NodeParts parts = NodeParts.of(vertx, options);
+    Closers closers = new Closers();
+    return vertx
+        .deployVerticle(new NodeVerticle(parts.inStartOrder(), closers))
+        .map(deployment -> new Parley(vertx, parts, closers, deployment))
+        .recover(failure -> Future.failedFuture(stable(failure)));
+  }
+
+  /** An application cannot catch the store's own exception, which is internal. */
+  private static Throwable stable(Throwable failure) {
+    return failure instanceof StoreException
+        ? new CannotStart(Objects.requireNonNull(failure.getMessage()), failure)
+        : failure;
   }
 
   /** The version of Parley. It isn't read from the manifest, which may be another program's. */
@@ -56,8 +75,9 @@ public final class Parley {
   }
 
   /** The id of this node, which clients sign for. */
+  @Internal
   public NodeId peerId() {
-    return node.peerId();
+    return parts.key().node().id();
   }
 
   /** The event bus addresses of the node's verticles. */
@@ -78,17 +98,17 @@ public final class Parley {
    * @throws IllegalStateException if the node lacks the role {@link NodeRole#HTTP}
    */
   public Router router() {
-    return node.router();
+    return parts.http().router();
   }
 
   /** The node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
-    return node.httpPort();
+    return closers.isClosing() ? -1 : parts.http().port();
   }
 
   /** The node's HTTPS port; -1 if it has no domain, and after closing. */
   public int httpsPort() {
-    return node.httpsPort();
+    return closers.isClosing() ? -1 : parts.http().httpsPort();
   }
 
   /**
@@ -96,17 +116,17 @@ public final class Parley {
    * then nobody can open the node's links. The node keeps trying, so the future never fails.
    */
   public Future<Void> certified() {
-    return node.certified();
+    return httpsPort() < 0 ? Future.succeededFuture() : parts.http().certified();
   }
 
   /** Who may use the node. */
   public Access access() {
-    return node.membership().access();
+    return parts.store().membership().access();
   }
 
   /** The id of the node's private network; null unless the node is private. */
-  public Hash networkId() {
-    return node.membership().network();
+  public @Nullable Hash networkId() {
+    return parts.store().membership().network();
   }
 
   /**
@@ -114,27 +134,45 @@ public final class Parley {
    * joins by it also becomes the operator. Each start makes a new one and revokes the last. Null
    * once one has been used, and at every other node.
    */
-  public JoinLink firstLink() {
-    return node.firstLink();
+  public @Nullable JoinLink firstLink() {
+    return parts.store().firstLink();
+  }
+
+  /**
+   * Makes a user a member of the node's private network, without a link. It changes nothing for
+   * somebody who is in already, or at a node that is not private. Somebody who was removed comes
+   * back.
+   *
+   * <p>The root key signs this. So the future fails with an {@link IllegalStateException} unless
+   * this process has the role store and {@code root.key} is in its data directory.
+   */
+  public Future<Void> admit(Address user) {
+    Objects.requireNonNull(user, "user");
+    if (closers.isClosing()) {
+      return Future.failedFuture(new IllegalStateException("the node is closed"));
+    }
+    // The caller's handlers must run on its own context, not on the node's.
+    return Future.fromCompletionStage(
+        parts.store().admit(user).toCompletionStage(), vertx.getOrCreateContext());
   }
 
   /**
    * The one-time code: the first user who enters it on the operator's page becomes the operator.
    * Null if there already is an operator, at a private node, and in a process without the store.
    */
-  public String operatorCode() {
-    return node.operatorCode();
+  public @Nullable String operatorCode() {
+    return parts.http().operatorCode();
   }
 
   /** Where the servers of the extensions listen, by the name of the role; empty after closing. */
   @Internal
   public Map<String, Extension.Listener> listeners() {
-    return node.listeners();
+    return closers.isClosing() ? Map.of() : parts.extensions().listeners();
   }
 
   /** The addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */
   public List<String> peerAddresses() {
-    return node.reachable().stream().map(Multiaddr::toString).toList();
+    return parts.p2p().reachable().stream().map(Multiaddr::toString).toList();
   }
 
   /**
@@ -145,8 +183,9 @@ public final class Parley {
   public Future<Void> close() {
     // This future has no context, so what is chained to it goes on when the Vert.x is closed.
     Promise<Void> closed = Promise.promise();
-    node.drain()
-        .eventually(node::shutDown)
+    Future<Void> drained = closers.isClosing() ? Future.succeededFuture() : parts.http().drain();
+    drained
+        .eventually(closers::close)
         .eventually(() -> vertx.undeploy(deployment).otherwiseEmpty())
         .onComplete(closed);
     return closed.future();

@@ -3,20 +3,22 @@ package dev.parley.node;
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
-import dev.parley.http.HttpOptions;
-import dev.parley.http.operator.LogControl;
 import dev.parley.node.backup.BackupOptions;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.operator.LogControl;
 import dev.parley.node.network.MembershipOptions;
 import dev.parley.node.network.NetworkFile;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
-import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of a node. Immutable; start from {@link #at} or {@link #fromJson}.
@@ -37,6 +39,7 @@ import java.util.Set;
  * @param clock the source of time
  */
 @Stable
+@NullMarked
 public record ParleyOptions(
     Path data,
     Path keyFile,
@@ -48,7 +51,7 @@ public record ParleyOptions(
     @Internal MembershipOptions membership,
     @Internal List<Extension> extensions,
     List<Address> operators,
-    @Internal LogControl log,
+    @Internal @Nullable LogControl log,
     InstantSource clock) {
 
   @Internal
@@ -250,7 +253,7 @@ public record ParleyOptions(
   }
 
   @Internal
-  public ParleyOptions withLog(LogControl log) {
+  public ParleyOptions withLog(@Nullable LogControl log) {
     return new ParleyOptions(
         data,
         keyFile,

@@ -4,6 +4,8 @@ import dev.parley.base.Stable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.LocalMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +17,7 @@ import org.slf4j.LoggerFactory;
  * writer, and the node deploys an HTTP verticle for each core by itself.
  */
 @Stable
+@NullMarked
 public final class ParleyVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ParleyVerticle.class);
@@ -22,7 +25,7 @@ public final class ParleyVerticle extends VerticleBase {
   /** The name of a local map whose keys are the deployments that have a node. */
   private static final String DEPLOYMENTS = "dev.parley.deployments";
 
-  private volatile Parley node;
+  private volatile @Nullable Parley node;
 
   /** Creates the verticle; the node starts when it is deployed. */
   public ParleyVerticle() {}

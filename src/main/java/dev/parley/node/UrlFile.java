@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in the data directory that tells commands where the node has listened since its last
- * start. Methods block on the disk.
+ * The file in the data directory that tells commands where the node answers since its last start.
+ * Methods block on the disk.
  */
 public final class UrlFile {
 
@@ -33,12 +33,12 @@ public final class UrlFile {
   }
 
   /** A failure is only logged: a node with a full disk must still start. */
-  static void write(Path data, String host, int port) {
+  static void write(Path data, String url) {
     if (!Files.isDirectory(data)) {
       return;
     }
     try {
-      Files.writeString(data.resolve(NAME), localUrl(host, port) + "\n");
+      Files.writeString(data.resolve(NAME), url + "\n");
     } catch (IOException e) {
       LOG.warn(
           "cannot write {}, so parley doctor needs --node: {}",

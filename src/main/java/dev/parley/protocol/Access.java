@@ -2,9 +2,11 @@ package dev.parley.protocol;
 
 import dev.parley.base.Stable;
 import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
 
 /** Who may use a node. */
 @Stable
+@NullMarked
 public enum Access {
   /** Every key, but only from the node's own machine. */
   LOCAL,

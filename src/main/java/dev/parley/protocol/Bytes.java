@@ -5,9 +5,12 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An immutable byte string with value equality and unsigned lexicographic order. */
 @Stable
+@NullMarked
 public class Bytes implements Comparable<Bytes> {
 
   public static final Bytes EMPTY = new Bytes(new byte[0]);
@@ -86,7 +89,7 @@ public class Bytes implements Comparable<Bytes> {
   }
 
   @Override
-  public final boolean equals(Object other) {
+  public final boolean equals(@Nullable Object other) {
     return other instanceof Bytes that
         && that.getClass() == getClass()
         && Arrays.equals(value, that.value);

@@ -1,8 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +15,6 @@ import java.util.function.Function;
  * @param erases the ids of the author's messages that every node deletes
  * @param until the Unix milliseconds after which every node deletes the message; 0 for no such time
  */
-@Stable
 public record Directive(List<Address> to, List<Hash> erases, long until) {
 
   public static final Directive NONE = new Directive(List.of(), List.of(), 0);
@@ -86,19 +83,16 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   }
 
   /** Whether nodes delete and refuse the message at this time, because of {@link #until}. */
-  @Internal
   public boolean hasPassed(long nowMs) {
     return until != 0 && until <= lastPassed(nowMs);
   }
 
   /** The latest {@link #until} that has passed: a whole hour, so that all nodes agree. */
-  @Internal
   public static long lastPassed(long nowMs) {
     return nowMs - Math.floorMod(nowMs, Hlc.HOUR_MS);
   }
 
   /** The end of the message's signed content; empty for {@link #NONE}. */
-  @Internal
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(encodedLength());
     if (until != 0) {
@@ -119,7 +113,6 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   }
 
   /** Reads what {@link #encode} has written. */
-  @Internal
   public static Directive decode(byte[] encoded) {
     if (encoded.length == 0) {
       return NONE;
@@ -152,7 +145,6 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   }
 
   /** Adds the field to a JSON object. */
-  @Internal
   public JsonWriter writeTo(JsonWriter json) {
     if (isAddressed()) {
       json.name("to").array();

@@ -1,8 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 
 /**
@@ -12,7 +10,6 @@ import java.nio.ByteBuffer;
  * @param fileId the hash of the file's list of pieces
  * @param size the sum of the lengths of all pieces; 0 withdraws the file
  */
-@Stable
 public record FileRecord(
     Hash chat,
     ChatKind kind,
@@ -50,7 +47,6 @@ public record FileRecord(
     return new FileRecord(chat, kind, peer, fileId, size, signed, digest, key);
   }
 
-  @Internal
   public FileRef ref() {
     return new FileRef(author(), fileId);
   }
@@ -70,7 +66,6 @@ public record FileRecord(
   }
 
   @Override
-  @Internal
   public Domain domain() {
     return Domain.FILES;
   }

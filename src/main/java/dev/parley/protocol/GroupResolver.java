@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Chunks;
 import dev.parley.protocol.Revocations.Revoker;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -124,8 +125,10 @@ final class GroupResolver {
     }
     List<Integer> ends = findEnds(add, admin, lastThatMatters(own, byTarget.get(admin)));
     own.removeIf(op -> (known[op] & (AFTER_ADD | AFTER_STEPPING_DOWN)) != AFTER_ADD);
-    for (int from = 0; from < ends.size() && !own.isEmpty(); from += Pasts.AT_ONCE) {
-      List<Integer> some = ends.subList(from, Math.min(ends.size(), from + Pasts.AT_ONCE));
+    for (List<Integer> some : Chunks.of(ends, Pasts.AT_ONCE)) {
+      if (own.isEmpty()) {
+        break;
+      }
       pasts.mark(some, add);
       own.removeIf(op -> !pasts.isBeforeAll(op));
     }

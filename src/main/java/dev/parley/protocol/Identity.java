@@ -1,12 +1,9 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 
 /** A user's public profile: a small opaque blob. The newest version replaces older ones. */
-@Stable
 public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) implements SignedRecord {
 
   /**
@@ -60,7 +57,6 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
   }
 
   @Override
-  @Internal
   public Domain domain() {
     return Domain.IDENTITY;
   }

@@ -1,10 +1,8 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Stable;
 import java.util.Locale;
 
 /** Selects conversations of an inbox. */
-@Stable
 public enum InboxFilter {
   ALL,
   /** Conversations in which the user has sent, read or changed something. */

@@ -1,8 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,7 +14,6 @@ import java.util.List;
  * @param prev the newest ops that the author had seen, in ascending order; empty in a Create
  * @param terms further items, such as the expiry of an invitation
  */
-@Stable
 public record MemberOp(
     Hash chat,
     Address target,
@@ -169,7 +166,6 @@ public record MemberOp(
   }
 
   @Override
-  @Internal
   public Domain domain() {
     return Domain.MEMBERS;
   }

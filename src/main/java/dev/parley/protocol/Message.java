@@ -6,16 +6,19 @@ import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A message in a chat. Nodes don't interpret its content. */
 @Stable
+@NullMarked
 public final class Message implements SignedRecord {
 
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
   private final Hash chat;
   private final ChatKind kind;
-  private final Address peer;
+  private final @Nullable Address peer;
   private final int type;
   private final byte[] text;
   private final Bytes control;
@@ -24,18 +27,18 @@ public final class Message implements SignedRecord {
   private final Hash id;
 
   /** Null until it is asked for: reading a stored message doesn't need it. */
-  private Hash digest;
+  private @Nullable Hash digest;
 
   private Message(
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       int type,
       byte[] text,
       Bytes control,
       Directive directive,
       Signed signed,
-      Hash digest,
+      @Nullable Hash digest,
       Hash id) {
     this.chat = chat;
     this.kind = kind;
@@ -50,11 +53,13 @@ public final class Message implements SignedRecord {
   }
 
   /** A message to one user. */
+  @Internal
   public static Message dialog(Address peer, int type, String text, Bytes control, Signed signed) {
     return dialog(peer, type, text, control, Directive.NONE, signed);
   }
 
   /** The same with a directive. */
+  @Internal
   public static Message dialog(
       Address peer, int type, String text, Bytes control, Directive directive, Signed signed) {
     Hash chat = Ids.dmChat(signed.author(), peer);
@@ -63,12 +68,14 @@ public final class Message implements SignedRecord {
   }
 
   /** A message to a group or channel. */
+  @Internal
   public static Message group(
       Hash chat, ChatKind kind, int type, String text, Bytes control, Signed signed) {
     return group(chat, kind, type, text, control, Directive.NONE, signed);
   }
 
   /** The same with a directive. */
+  @Internal
   public static Message group(
       Hash chat,
       ChatKind kind,
@@ -85,7 +92,7 @@ public final class Message implements SignedRecord {
   public static Message checked(
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       int type,
       byte[] text,
       Bytes control,
@@ -101,7 +108,7 @@ public final class Message implements SignedRecord {
   public static Message trusted(
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       int type,
       byte[] text,
       Bytes control,
@@ -118,7 +125,7 @@ public final class Message implements SignedRecord {
       Hash id,
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       int type,
       byte[] text,
       Bytes control,
@@ -142,7 +149,7 @@ public final class Message implements SignedRecord {
     }
   }
 
-  static void checkChat(Hash chat, ChatKind kind, Address peer, Address author) {
+  static void checkChat(Hash chat, ChatKind kind, @Nullable Address peer, Address author) {
     if (kind == ChatKind.NETWORK) {
       throw new Malformed("kind", "must not be 3: a network's roster has no messages");
     }
@@ -157,7 +164,7 @@ public final class Message implements SignedRecord {
   private static Hash digest(
       Hash chat,
       ChatKind kind,
-      Address peer,
+      @Nullable Address peer,
       int type,
       byte[] text,
       Bytes control,
@@ -181,6 +188,22 @@ public final class Message implements SignedRecord {
     return Hash.of(Blake3.hash(content.array()));
   }
 
+  @Override
+  public Address author() {
+    return signed.author();
+  }
+
+  /** Its position in the chat; 0 before a node has assigned one. */
+  @Override
+  public long hlc() {
+    return signed.hlc();
+  }
+
+  /** When its author signed it, in Unix milliseconds. */
+  public long ts() {
+    return signed.originTs();
+  }
+
   public Hash chat() {
     return chat;
   }
@@ -190,7 +213,7 @@ public final class Message implements SignedRecord {
   }
 
   /** The other user of a dialog; null for groups and channels. */
-  public Address peer() {
+  public @Nullable Address peer() {
     return peer;
   }
 
@@ -214,16 +237,19 @@ public final class Message implements SignedRecord {
   }
 
   /** How nodes treat the message; {@link Directive#NONE} for most. */
+  @Internal
   public Directive directive() {
     return directive;
   }
 
   @Override
+  @Internal
   public boolean isAtLeastAsNewAs(SignedRecord other) {
     return true; // The key is a hash of the content.
   }
 
   @Override
+  @Internal
   public int contentBytes() {
     return text.length + control.length() + directive.encodedLength();
   }
@@ -235,11 +261,13 @@ public final class Message implements SignedRecord {
   }
 
   @Override
+  @Internal
   public Signed signed() {
     return signed;
   }
 
   @Override
+  @Internal
   public Hash digest() {
     if (digest == null) {
       digest = digest(chat, kind, peer, type, text, control, directive);
@@ -247,12 +275,14 @@ public final class Message implements SignedRecord {
     return digest;
   }
 
+  /** The id of the message. */
   @Override
   public Hash key() {
     return id;
   }
 
   @Override
+  @Internal
   public Message stamped(long hlc) {
     return new Message(
         chat, kind, peer, type, text, control, directive, signed.withHlc(hlc), digest, id);

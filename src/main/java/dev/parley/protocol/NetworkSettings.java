@@ -1,6 +1,5 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Stable;
 import java.util.List;
 
 /**
@@ -12,7 +11,6 @@ import java.util.List;
  * @param quota how many bytes each person may store
  * @param largestFile in bytes
  */
-@Stable
 public record NetworkSettings(long messageDays, long fileDays, long quota, long largestFile) {
 
   public static final NetworkSettings DEFAULTS =

@@ -2,11 +2,9 @@ package dev.parley.protocol;
 
 import dev.parley.base.Base58;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.util.Arrays;
 
 /** The id of a node: the libp2p peer id of a secp256k1 key, which contains the public key. */
-@Stable
 public final class NodeId extends Bytes {
 
   public static final int LENGTH = 39;

@@ -1,11 +1,9 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.util.Locale;
 
 /** What a membership op does; the ordinal is its number on the wire. */
-@Stable
 public enum OpType {
   CREATE,
   ADD,

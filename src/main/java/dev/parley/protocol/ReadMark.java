@@ -1,12 +1,9 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 
 /** A user's read position in a chat: the HLC timestamp of the last message read. It only grows. */
-@Stable
 public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Hash key)
     implements SignedRecord {
 
@@ -37,7 +34,6 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
   }
 
   @Override
-  @Internal
   public Domain domain() {
     return Domain.READS;
   }

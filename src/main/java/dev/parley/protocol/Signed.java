@@ -1,7 +1,6 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 
 /**
  * The fields that all records have in common.
@@ -13,7 +12,6 @@ import dev.parley.base.Stable;
  * @param signature of the record's signing string
  * @param hlc the HLC timestamp that the origin assigned, 0 before that
  */
-@Stable
 public record Signed(
     Address author, long originTs, NodeId origin, int version, Signature signature, long hlc) {
 

@@ -1,13 +1,8 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
-import dev.parley.base.Stable;
-
 /** A well-formed record of one of the domains; its signature may be unverified. */
-@Stable
 public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMark, FileRecord {
 
-  @Internal
   Domain domain();
 
   /** Author, signature, origin and HLC timestamp. */

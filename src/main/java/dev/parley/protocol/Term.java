@@ -1,9 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Stable;
-
 /** The items that an op's {@link Terms} can have. */
-@Stable
 public enum Term {
   /** Of an invitation: when it expires, in Unix milliseconds. */
   EXPIRES(1, 8),

@@ -1,7 +1,6 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +14,6 @@ import java.util.function.Function;
  * The optional items at the end of an op: {@code u8 type, u16 length, value}, ascending by type. An
  * item that is unknown or has a wrong length is kept, and reads as absent.
  */
-@Stable
 public record Terms(Bytes bytes) {
 
   public static final Terms NONE = new Terms(Bytes.EMPTY);

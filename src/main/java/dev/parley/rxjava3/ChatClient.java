@@ -10,39 +10,43 @@ import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.LiveEvent;
-import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.GroupDetails;
-import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.history.Answer;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.InboxFilter;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.rxjava3.core.Vertx;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@link dev.parley.client.chat.ChatClient} for RxJava 3: encrypts, verifies, quotes and blocks.
  */
 @Stable
+@NullMarked
 public final class ChatClient {
 
   private final dev.parley.client.chat.ChatClient delegate;
@@ -76,14 +80,14 @@ public final class ChatClient {
     return delegate.address();
   }
 
-  /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
-  public EncryptedClient encrypted() {
-    return EncryptedClient.newInstance(delegate.encrypted());
-  }
-
   /** Creates and changes groups and channels. */
   public GroupClient groups() {
     return GroupClient.newInstance(delegate.groups());
+  }
+
+  /** Publishes the user's public key, unless the node has it. */
+  public Completable publishKey() {
+    return completable(() -> delegate.publishKey());
   }
 
   /** Sends a text. Each subscription sends a new message. */
@@ -94,6 +98,11 @@ public final class ChatClient {
   /** Sends a text, a file or both. */
   public Single<Sent> send(Recipient to, Outgoing message) {
     return single(() -> delegate.send(to, message));
+  }
+
+  /** Sends a kind of message that has no method of its own. */
+  public Single<Sent> send(Recipient to, Content content) {
+    return single(() -> delegate.send(to, content));
   }
 
   /** Answers a message in its chat. Readers see the message quoted above the answer. */
@@ -119,6 +128,26 @@ public final class ChatClient {
   /** Sends a copy of a message, without its author. */
   public Single<Sent> forward(Recipient from, Hash id, Recipient to) {
     return single(() -> delegate.forward(from, id, to));
+  }
+
+  /** Saves a file in a directory, and overwrites nothing. Subscribing again resumes. */
+  public Single<Path> save(FileDownload file, Path directory) {
+    return single(() -> delegate.save(file, directory));
+  }
+
+  /** Fetches a file of at most 32 MiB into memory. */
+  public Single<byte[]> read(FileDownload file) {
+    return single(() -> delegate.read(file));
+  }
+
+  /** The bytes of a file from one position to before another, with backpressure. */
+  public Flowable<Buffer> stream(FileDownload file, long from, long to) {
+    return flowable(() -> delegate.stream(file, from, to));
+  }
+
+  /** Ends an upload. Disposing of the call that sends it does not. */
+  public Completable cancel(FileUpload file) {
+    return completable(() -> delegate.cancel(file));
   }
 
   /** Makes the new messages in a chat disappear after a time; zero turns that off. */
@@ -152,11 +181,11 @@ public final class ChatClient {
   }
 
   /** The events after the one with this {@link ChatEvent#cursor}. */
-  public Flowable<ChatEvent> events(String after) {
+  public Flowable<ChatEvent> events(@Nullable String after) {
     return flowable(() -> delegate.events(after));
   }
 
-  /** A page of messages of a chat. With a history, it comes from there if no node answers. */
+  /** A page of messages of a chat. It comes from the storage if no node answers. */
   public Single<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
     return single(() -> delegate.messages(with, filter));
   }
@@ -171,43 +200,38 @@ public final class ChatClient {
   }
 
   /** A page of conversations, without hidden ones; {@code after} is null for the first. */
-  public Single<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
-    return single(() -> delegate.conversations(only, limit, after));
+  public Single<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
+    return single(() -> delegate.conversations(limit, after));
   }
 
   /** The conversations of all pages, latest activity first. */
-  public Flowable<Conversation> allConversations(InboxFilter only, int pageSize) {
+  public Flowable<Conversation> allConversations(int pageSize) {
     return paged(
         null,
-        after -> conversations(only, pageSize, after).map(Answer::page),
+        after -> conversations(pageSize, after).map(Answer::page),
         ConversationPage::next,
         ConversationPage::conversations);
   }
 
-  /** Those of the given requests that a member of one of the user's accepted groups has begun. */
-  public Single<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
-    return single(() -> delegate.fromFellowMembers(requests));
+  /** Fetches all messages of the accepted chats into the storage. */
+  public Completable fetchAll() {
+    return completable(() -> delegate.fetchAll());
   }
 
-  /** Searches the history for messages that contain all these words. */
+  /** Searches the stored messages for those that contain all these words. */
   public Single<ChatPage> search(String words, MessageFilter filter) {
     return single(() -> delegate.search(words, filter));
   }
 
   /** The same in one chat, of one author, or both; null means all. */
   public Single<ChatPage> search(
-      String words, Recipient chat, Address author, MessageFilter filter) {
+      String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
     return single(() -> delegate.search(words, chat, author, filter));
   }
 
   /** Marks a chat as read up to a position, such as {@link ChatMessage#hlc}. */
   public Single<Receipt> markRead(Recipient chat, long position) {
     return single(() -> delegate.markRead(chat, position));
-  }
-
-  /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
-  public FileClient files() {
-    return FileClient.newInstance(delegate.files());
   }
 
   /** The names of the users who have one. A name proves nothing. */
@@ -220,12 +244,22 @@ public final class ChatClient {
     return single(() -> delegate.group(chat));
   }
 
-  /** What a change has done to its group; empty if nothing, or if the user is not a member. */
-  public Maybe<GroupUpdate> update(LiveEvent.GroupChange change) {
-    return maybe(() -> delegate.update(change));
+  /** Makes a link into a group or channel of which the user is an admin. */
+  public Single<JoinLink> invite(Hash group, int uses, Duration lifetime) {
+    return single(() -> delegate.invite(group, uses, lifetime));
   }
 
-  /** Hides a user on this device. Nobody learns of it. */
+  /** Joins by a link, and emits the chat that it leads to, if any. */
+  public Maybe<Recipient> join(JoinLink link) {
+    return maybe(() -> delegate.join(link));
+  }
+
+  /** Turns a link into a group off. Those who came by it stay. */
+  public Completable revoke(Hash group, JoinLink link) {
+    return completable(() -> delegate.revoke(group, link));
+  }
+
+  /** Hides a user on all of this user's devices. Nobody learns of it. */
   public Completable block(Address user) {
     return completable(() -> delegate.block(user));
   }
@@ -245,29 +279,14 @@ public final class ChatClient {
     return completable(() -> delegate.close());
   }
 
-  /** Joins by links, and makes and revokes them. */
-  public LinkClient links() {
-    return LinkClient.newInstance(delegate.links());
-  }
-
-  /** The private network that the node is in, with its people. */
-  public NetworkClient network() {
-    return NetworkClient.newInstance(delegate.network());
-  }
-
-  /** What the user's devices agree on: nicknames, mutes, pins and more. */
-  public DevicesClient devices() {
-    return DevicesClient.newInstance(delegate.devices());
-  }
-
-  /** Locks out a stolen key, and tells who has a new one. */
-  public KeyChangeClient keyChanges() {
-    return KeyChangeClient.newInstance(delegate.keyChanges());
-  }
-
   /** Tells the others in a chat that the user is typing; it may be called for each keystroke. */
   public Completable typing(Recipient chat) {
     return completable(() -> delegate.typing(chat));
+  }
+
+  /** Sets the user's public name; an empty name removes it. */
+  public Completable setName(String name) {
+    return completable(() -> delegate.setName(name));
   }
 
   /** Sets the user's public picture; an empty array removes it. */
@@ -278,10 +297,5 @@ public final class ChatClient {
   /** Fetches a user's picture, if there is one. */
   public Maybe<byte[]> picture(Address user) {
     return maybe(() -> delegate.picture(user));
-  }
-
-  /** Fetches all messages of the accepted chats into the history, and then forgets old secrets. */
-  public Single<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
-    return single(() -> delegate.fetchAll(progress));
   }
 }

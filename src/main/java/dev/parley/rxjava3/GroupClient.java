@@ -4,30 +4,29 @@ import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
-import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@link dev.parley.client.GroupClient} for RxJava 3: creates, changes and reads groups and
  * channels.
  */
 @Stable
+@NullMarked
 public final class GroupClient {
 
   private final dev.parley.client.GroupClient delegate;
@@ -87,7 +86,7 @@ public final class GroupClient {
   }
 
   /** A page of members, as reported by the node; {@code after} is null for the first. */
-  public Single<MemberPage> members(Hash chat, int limit, String after) {
+  public Single<MemberPage> members(Hash chat, int limit, @Nullable String after) {
     return single(() -> delegate.members(chat, limit, after));
   }
 
@@ -95,23 +94,6 @@ public final class GroupClient {
   public Flowable<Member> allMembers(Hash chat, int pageSize) {
     return paged(
         null, after -> members(chat, pageSize, after), MemberPage::next, MemberPage::members);
-  }
-
-  /** All ops that decide who is in a group, each verified. */
-  public Single<List<MemberOp>> ops(Hash chat) {
-    return single(() -> delegate.ops(chat));
-  }
-
-  /** Prepares to remove an admin and revert all of the admin's changes. */
-  @Internal
-  public Single<Undo> prepareUndo(Hash chat, Address admin) {
-    return single(() -> delegate.prepareUndo(chat, admin));
-  }
-
-  /** Sends a prepared undo. */
-  @Internal
-  public Single<Receipt> send(Undo undo) {
-    return single(() -> delegate.send(undo));
   }
 
   /** Recreates a group without some members, and with this user as its creator. */

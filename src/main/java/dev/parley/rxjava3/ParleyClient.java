@@ -2,7 +2,6 @@ package dev.parley.rxjava3;
 
 import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.flowable;
-import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
@@ -10,35 +9,31 @@ import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
-import dev.parley.client.NodeInfo;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
-import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
 import io.vertx.core.json.JsonObject;
 import io.vertx.rxjava3.core.Vertx;
-import java.util.Collection;
-import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@link dev.parley.client.ParleyClient} for RxJava 3: calls a node for one user, without
  * encryption.
  */
 @Stable
+@NullMarked
 public final class ParleyClient {
 
   private final dev.parley.client.ParleyClient delegate;
@@ -70,11 +65,6 @@ public final class ParleyClient {
   /** The time that this client signs, in Unix milliseconds. */
   public long nowMs() {
     return delegate.nowMs();
-  }
-
-  /** The node's description, cached after the first call. */
-  public Single<NodeInfo> node() {
-    return single(() -> delegate.node());
   }
 
   /** The current state of the node and its network, as in {@code GET /node}. */
@@ -117,20 +107,15 @@ public final class ParleyClient {
   }
 
   /** A page of the user's conversations; {@code after} is null for the first. */
-  public Single<ConversationPage> conversations(int limit, String after) {
+  public Single<ConversationPage> conversations(int limit, @Nullable String after) {
     return single(() -> delegate.conversations(limit, after));
   }
 
-  /** A page of only accepted conversations, or only requests. */
-  public Single<ConversationPage> conversations(InboxFilter only, int limit, String after) {
-    return single(() -> delegate.conversations(only, limit, after));
-  }
-
   /** The conversations of all pages, latest activity first. */
-  public Flowable<Conversation> allConversations(InboxFilter only, int pageSize) {
+  public Flowable<Conversation> allConversations(int pageSize) {
     return paged(
         null,
-        after -> conversations(only, pageSize, after),
+        after -> conversations(pageSize, after),
         ConversationPage::next,
         ConversationPage::conversations);
   }
@@ -150,39 +135,13 @@ public final class ParleyClient {
     return single(() -> delegate.renewGroup(chat, without));
   }
 
-  /** Publishes the user's identity, at most 128 bytes. */
-  public Single<Receipt> putIdentity(Bytes blob) {
-    return single(() -> delegate.putIdentity(blob));
-  }
-
-  /** Publishes the user's identity in place of the one that was signed at {@code replacedTs}. */
-  public Single<Receipt> putIdentity(Bytes blob, long replacedTs) {
-    return single(() -> delegate.putIdentity(blob, replacedTs));
-  }
-
-  /** A user's verified identity; empty if there is none. */
-  public Maybe<Identity> identity(Address user) {
-    return maybe(() -> delegate.identity(user));
-  }
-
-  /** The verified identities of the users who have one. */
-  public Single<Map<Address, Identity>> identities(Collection<Address> users) {
-    return single(() -> delegate.identities(users));
-  }
-
-  /** The same, but the node may leave out those whose signed times the caller knows. */
-  public Single<Map<Address, Identity>> identities(
-      Collection<Address> users, Map<Address, Identity.Version> versions) {
-    return single(() -> delegate.identities(users, versions));
-  }
-
   /** The events that concern the user, from the subscription on. Disposing disconnects. */
   public Flowable<LiveEvent> events() {
     return flowable(() -> delegate.events());
   }
 
   /** The events after the one with this {@link LiveEvent#cursor}. */
-  public Flowable<LiveEvent> events(String after) {
+  public Flowable<LiveEvent> events(@Nullable String after) {
     return flowable(() -> delegate.events(after));
   }
 

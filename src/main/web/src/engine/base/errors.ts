@@ -9,6 +9,9 @@ export class ExpectedError extends Error {}
 /** A script or another part of the page could not be fetched. */
 export class NotLoaded extends ExpectedError {}
 
+/** This browser's database is from a version that the page no longer upgrades. */
+export class OutdatedDatabase extends ExpectedError {}
+
 /** For `import()`. Offline it fails with a `TypeError` without frames; one with frames comes from the script itself. */
 export function notLoaded(cause: unknown): never {
   const isMissing = cause instanceof TypeError && summaryOf(cause).frames.length === 0;

@@ -3,12 +3,13 @@ import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
+import { OutdatedDatabase } from '../base/errors';
 import { LAST, orderOf } from '../protocol/cursors';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import { deleteUnsent, markSent } from './held';
 import type { RowCipher, Sealed } from './row-cipher';
-import { deleteUnusedFile, documentRow, Rows, shredCopies, type Waiting, waitingTag } from './rows';
-import { type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
+import { documentRow, Rows, shredCopies, type Waiting, waitingTag } from './rows';
+import { isTooOld, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
 import { LOCK, Transactions } from './transactions';
 import type { Lock, Vault } from './vault';
 
@@ -46,14 +47,22 @@ export class Database {
 
   /** @param closed is called when another tab deletes the database */
   static async open(env: Environment, name: string, closed: () => void): Promise<Database> {
+    let refusal: OutdatedDatabase | undefined;
     const db = await openDB<Schema>(name, VERSION, {
-      upgrade,
+      upgrade(opened, from, to, tx) {
+        if (!isTooOld(from)) return upgrade(opened, from, to, tx);
+        refusal = new OutdatedDatabase(`the database has version ${from}`);
+        tx.done.catch(() => undefined);
+        tx.abort();
+      },
       blocking(_, newVersion) {
         database.close();
         // With a version, a newer page in another tab upgrades the database.
         if (newVersion === null) closed();
         else globalThis.location?.reload();
       },
+    }).catch((e: unknown) => {
+      throw refusal ?? e;
     });
     const database = new Database(env, db);
     return database;
@@ -266,8 +275,6 @@ export async function changeDocument<T extends DocumentType>(
     shredCopies(write, id);
   const row = documentRow(cipher, type, id, value);
   const number = await documents.put(old ? { ...row, number: old.number } : row);
-  const oldFile = type === 'outgoing' && !(value as Outgoing).file && (old?.value as Outgoing | undefined)?.file;
-  if (oldFile) await deleteUnusedFile(write, oldFile.hash);
   return { number, id, value };
 }
 
@@ -277,10 +284,9 @@ export async function changeDocument<T extends DocumentType>(
  */
 async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
   const { tx, cipher } = write;
-  const { id, chat, file, files, announced, withdraws = [], signed, problem } = outgoing;
+  const { id, chat, files, announced, withdraws = [], signed, problem } = outgoing;
   const isSent = signed && !problem;
   if (!isSent) shredCopies(write, chat);
-  if (file) await deleteUnusedFile(write, file.hash);
   if (files) {
     const row = signed && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', signed.id)));
     if (row && !cipher.open<Message>(row).erased) await markSent(tx, id);

@@ -18,7 +18,7 @@ import type { Attempt, Content } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { StoredKey } from '../protocol/e2ee/key-rules';
-import type { FileItem, OldFile } from '../protocol/files/item';
+import type { FileItem } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
 import type { Markup, Previous } from '../protocol/items';
 import type { Offer } from '../protocol/offer';
@@ -521,8 +521,6 @@ export interface Outgoing {
   readonly announced?: boolean | undefined;
   /** When the node had all of its files. */
   readonly uploaded?: Time | undefined;
-  /** In place of `files`, if an earlier version has stored the message. */
-  readonly file?: OldFile | undefined;
   /** Of a delete: the ids of the user's files that go with its targets. */
   readonly withdraws?: readonly string[] | undefined;
   readonly time: Time;

@@ -1,5 +1,5 @@
 /**
- * Encrypts the rows that hold texts and files, so that they can really be erased.
+ * Encrypts the rows that hold texts, so that they can really be erased.
  *
  * A browser leaves deleted rows in its files for a long time. So each of these rows is encrypted with one of a fixed
  * number of keys, its slot. After an erasure the slot gets a new key, its remaining rows are encrypted again, and the
@@ -46,11 +46,11 @@ export class RowCipher {
   }
 
   /** The index key of a row. */
-  tag(type: DocumentType | 'message' | 'changes' | 'file', id: string): string {
+  tag(type: DocumentType | 'message' | 'changes', id: string): string {
     return this.vault.tag(`${type} ${id}`);
   }
 
-  /** The slot of a chat, a message or a file. The hash has a key, so that a sender cannot crowd one slot. */
+  /** The slot of a chat or a message. The hash has a key, so that a sender cannot crowd one slot. */
   slotOf(id: string): number {
     const hash = blake3(utf8(id), { key: this.key(SLOTS) });
     return 1 + (((hash[0]! << 8) | hash[1]!) % (SLOTS - 1));

@@ -1,11 +1,9 @@
 /** Reads and writes the messages of one chat, within one transaction. */
-import { sha256 } from '@noble/hashes/sha2.js';
 import type { ChatId, MessageId, Time } from '../../model';
-import { hex } from '../base/bytes';
 import { filesOf, TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { heldName } from '../protocol/files/item';
-import type { Change, Chat, DocumentType, Message, Outgoing, SignedCopy } from './documents';
+import type { Change, Chat, DocumentType, Message, SignedCopy } from './documents';
 import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
@@ -26,13 +24,11 @@ export const isAside = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
 
 function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
-  const file = filesOf(message).find(({ isOld }) => isOld)?.id;
   return {
     chat,
     order: (isAside(message) ? LAST : '') + orderOf(message),
     ...(message.closed && { closed: chat }),
     ...(due !== undefined && { due }),
-    ...(file && { file: cipher.tag('file', file) }),
     tag: cipher.tag('message', message.id),
     ...cipher.seal(cipher.slotOf(message.id), message),
   };
@@ -63,11 +59,6 @@ export function documentRow(cipher: RowCipher, type: DocumentType, id: string, v
   return { type, tag: cipher.tag(type, id), ...sealed };
 }
 
-const fileRow = (cipher: RowCipher, hash: string, bytes: Uint8Array) => ({
-  tag: cipher.tag('file', hash),
-  ...cipher.sealBytes(cipher.slotOf(hash), bytes),
-});
-
 /** Writes every row again with another cipher, and returns that. */
 export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: RowCipher): Promise<RowCipher> {
   for await (const cursor of tx.objectStore('documents')) {
@@ -87,26 +78,7 @@ export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: Ro
   const signed = await tx.objectStore('signed').getAll();
   await tx.objectStore('signed').clear();
   for (const row of signed) await tx.objectStore('signed').put(signedRow(cipher, old.open(row)));
-  for await (const cursor of tx.objectStore('files')) {
-    const bytes = old.openBytes(cursor.value);
-    await cursor.update({ ...cursor.value, ...fileRow(cipher, hex(sha256(bytes)), bytes) });
-  }
   return cipher;
-}
-
-/** Whether a stored message or one in the outbox, of any chat, has this file of an earlier version. */
-async function isFileUsed({ tx, cipher }: Write, hash: string): Promise<boolean> {
-  if (await tx.objectStore('messages').index('file').getKey(cipher.tag('file', hash))) return true;
-  const outbox = await tx.objectStore('documents').index('type').getAll('outgoing');
-  return outbox.some(row => cipher.open<[string, Outgoing]>(row)[1].file?.hash === hash);
-}
-
-export async function deleteUnusedFile(write: Write, hash: string): Promise<void> {
-  if (await isFileUsed(write, hash)) return;
-  const { tx, cipher, stale } = write;
-  const number = await tx.objectStore('files').index('tag').getKey(cipher.tag('file', hash));
-  if (number !== undefined) await tx.objectStore('files').delete(number);
-  stale.add(cipher.slotOf(hash));
 }
 
 /** Makes the earlier versions of the outbox, and of a chat's draft and preview, unreadable. */
@@ -191,10 +163,7 @@ export class Rows {
 
   /** Deletes the files of a message, after it was erased or deleted. */
   async deleteFiles(chat: ChatId, message: Message): Promise<void> {
-    for (const file of filesOf(message))
-      await (file.isOld
-        ? deleteUnusedFile(this.write, file.id)
-        : deleteNamed(this.tx, heldName({ chat, author: message.author }, file)));
+    for (const file of filesOf(message)) await deleteNamed(this.tx, heldName({ chat, author: message.author }, file));
   }
 
   /** Makes the earlier versions of a message, and of the changes that waited for it, unreadable. */

@@ -19,8 +19,6 @@ export interface StoredMessage extends Sealed {
   readonly closed?: number;
   /** When it may have to be erased. */
   readonly due?: Time;
-  /** The tag of its file, if that is of an earlier version. */
-  readonly file?: string;
   readonly tag: string;
 }
 
@@ -43,12 +41,6 @@ interface InventoryEntry {
 export interface StoredSigned extends Sealed {
   readonly tag: string;
   readonly ts: Time;
-}
-
-/** A whole file, as earlier versions stored it. */
-interface StoredFile extends Sealed {
-  readonly number?: number;
-  readonly tag: string;
 }
 
 /** A file of which the device has pieces. Nothing of it is secret, so it is not sealed. */
@@ -82,12 +74,11 @@ export interface Schema extends DBSchema {
   messages: {
     key: [number, string];
     value: StoredMessage;
-    indexes: { tag: string; closed: number; due: Time; file: string; slot: number };
+    indexes: { tag: string; closed: number; due: Time; slot: number };
   };
   changes: { key: string; value: StoredChanges; indexes: { chat: number; due: Time; slot: number } };
   inventory: { key: [number, string]; value: InventoryEntry; indexes: { invalid: 1 } };
   signed: { key: string; value: StoredSigned; indexes: { ts: Time; slot: number } };
-  files: { key: number; value: StoredFile; indexes: { tag: string; slot: number } };
   held: { key: number; value: HeldFile; indexes: { name: string; unsent: string } };
   /** Encrypted as on the nodes, by the number of their file and their index. */
   pieces: { key: [number, number]; value: Uint8Array };
@@ -100,7 +91,7 @@ export interface Schema extends DBSchema {
 }
 
 export const CURRENT = 'current';
-export const SEALED_STORES = ['documents', 'messages', 'changes', 'signed', 'files'] as const;
+export const SEALED_STORES = ['documents', 'messages', 'changes', 'signed'] as const;
 export const STORES = [
   ...SEALED_STORES,
   'inventory',
@@ -126,41 +117,25 @@ type UpgradeTransaction = IDBPTransaction<Schema, (typeof STORES)[number][], 've
 /** @param from the version before the whole upgrade; 0 for a new database */
 type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction, from: number) => void;
 
-/** Each step leads to the next version. To change the layout, add one at the end. */
+/** The oldest version that is upgraded. */
+const OLDEST = 5;
+
+/** The first step creates the oldest version, and each other leads to the next. To change the layout, add one. */
 const STEPS: readonly Step[] = [
   db => {
     const documents = db.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });
     documents.createIndex('type', 'type');
     documents.createIndex('tag', 'tag', { unique: true });
+    documents.createIndex('slot', 'slot');
     const messages = db.createObjectStore('messages', { keyPath: ['chat', 'order'] });
     messages.createIndex('tag', 'tag', { unique: true });
-    messages.createIndex('closed', 'closed');
-    db.createObjectStore('lock');
-  },
-  db => {
-    db.createObjectStore('files', { keyPath: 'number', autoIncrement: true }).createIndex('tag', 'tag', {
-      unique: true,
-    });
-  },
-  (db, tx) => {
-    tx.objectStore('messages').createIndex('due', 'due');
-    tx.objectStore('messages').createIndex('file', 'file');
+    for (const name of ['closed', 'due', 'slot'] as const) messages.createIndex(name, name);
     const changes = db.createObjectStore('changes', { keyPath: 'tag' });
-    changes.createIndex('chat', 'chat');
-    changes.createIndex('due', 'due');
-    db.createObjectStore('upgrades');
-  },
-  (db, tx) => {
-    for (const name of ['documents', 'messages', 'changes', 'files'] as const)
-      tx.objectStore(name).createIndex('slot', 'slot');
-    db.createObjectStore('keyFile');
-    db.createObjectStore('keyState');
-  },
-  db => {
+    for (const name of ['chat', 'due', 'slot'] as const) changes.createIndex(name, name);
     const held = db.createObjectStore('held', { keyPath: 'number', autoIncrement: true });
     held.createIndex('name', 'name', { unique: true });
     held.createIndex('unsent', 'unsent');
-    db.createObjectStore('pieces');
+    for (const name of ['pieces', 'keyFile', 'keyState', 'lock', 'upgrades'] as const) db.createObjectStore(name);
   },
   (db, tx, from) => {
     db.createObjectStore('inventory', { keyPath: ['chat', 'order'] }).createIndex('invalid', 'invalid');
@@ -169,10 +144,19 @@ const STEPS: readonly Step[] = [
     signed.createIndex('slot', 'slot');
     if (from > 0) void tx.objectStore('upgrades').put(true, 'messages');
   },
+  // Only a database that an earlier version has created has the store of whole files.
+  (db, tx) => {
+    if (!db.objectStoreNames.contains('files' as never)) return;
+    db.deleteObjectStore('files' as never);
+    tx.objectStore('messages').deleteIndex('file');
+  },
 ];
 
-export const VERSION = STEPS.length;
+export const VERSION = OLDEST + STEPS.length - 1;
+
+export const isTooOld = (version: number): boolean => version > 0 && version < OLDEST;
 
 export function upgrade(db: IDBPDatabase<Schema>, from: number, to: number | null, tx: UpgradeTransaction): void {
-  for (const step of STEPS.slice(from, to ?? VERSION)) step(db, tx, from);
+  const stepsUpTo = (version: number): number => Math.max(0, version - OLDEST + 1);
+  for (const step of STEPS.slice(stepsUpTo(from), stepsUpTo(to ?? VERSION))) step(db, tx, from);
 }

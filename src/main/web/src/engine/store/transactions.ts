@@ -251,7 +251,7 @@ async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCiphe
 
 /** The keys are lost. The account does not depend on them, and fetches again what the nodes still have. */
 async function dropUnreadableRows(tx: WriteTransaction): Promise<void> {
-  for (const name of ['messages', 'changes', 'inventory', 'signed', 'files', 'held', 'pieces'] as const)
+  for (const name of ['messages', 'changes', 'inventory', 'signed', 'held', 'pieces'] as const)
     await tx.objectStore(name).clear();
   const documents = tx.objectStore('documents');
   for (const type of ['chat', 'keys', 'keyReaders', 'keyRequests', 'coverage', 'outgoing', 'node', 'transfer'])

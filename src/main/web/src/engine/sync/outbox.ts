@@ -27,7 +27,7 @@ import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat, Message, Outgoing, Signed } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { contentToSend, filesToSend, needsUpload, sendingOf, timerOf } from '../store/messages/outgoing';
+import { contentToSend, needsUpload, sendingOf, timerOf } from '../store/messages/outgoing';
 import { viewOf } from '../store/messages/stored';
 import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
@@ -198,7 +198,7 @@ export class Outbox {
     if (await this.isStored(outgoing)) return this.finish(outgoing);
     let wire = outgoing.signed && (await this.sendAgain(chat, outgoing.signed));
     if (!wire) {
-      if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
+      if (outgoing.files && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
           outgoing.id,
           old => old && { ...old, signed: undefined, uploaded: undefined },

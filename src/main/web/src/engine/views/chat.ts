@@ -34,7 +34,7 @@ import { backInList, isHeld, isShown, isVisible, unreadAfter, unreadOf } from '.
 import { missingPeriods } from '../store/coverage';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { filesToSend, markupOf, newOutgoing } from '../store/messages/outgoing';
+import { markupOf, newOutgoing } from '../store/messages/outgoing';
 import { idOf } from '../store/messages/stored';
 import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
@@ -510,7 +510,7 @@ export class ChatView implements Chat {
 
   async discard(message: MessageId): Promise<boolean> {
     const take = (id: string): Promise<boolean> =>
-      discard(this.parts.session, id, one => Boolean(one.problem ?? (filesToSend(one) && !one.signed)));
+      discard(this.parts.session, id, one => Boolean(one.problem ?? (one.files && !one.signed)));
     const changes = this.failedChanges(message);
     const isGone = await take(message);
     for (const id of changes) await take(id);

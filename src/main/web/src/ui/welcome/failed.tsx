@@ -14,11 +14,11 @@ function reloadAtList(): void {
 }
 
 /** Replaces a page that could not start, or could not be drawn. It works without an engine. */
-export function Failed(): JSX.Element {
+export function Failed({ isOutdated = false }: { readonly isOutdated?: boolean }): JSX.Element {
   const parley = useContext(ParleyContext);
   return (
     <WelcomeFrame>
-      <Step icon="alert" title={t('failed.title')} text={t('failed.text')}>
+      <Step icon="alert" title={t('failed.title')} text={t(isOutdated ? 'failed.outdated' : 'failed.text')}>
         <Button look="main" onClick={reloadAtList}>
           {t('failed.reload')}
         </Button>

@@ -1,5 +1,6 @@
 package dev.parley.bench;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.DuplexStream;
 import dev.parley.libp2p.FramedStream;
@@ -62,7 +63,8 @@ public class StreamBenchmark {
     MemoryDuplex far = new MemoryDuplex();
     near.join(far);
     Duplex[] ends = channel.equals("noise") ? sealed(near, far) : new Duplex[] {near, far};
-    YamuxOptions options = YamuxOptions.DEFAULT.withPing(0, 0);
+    YamuxOptions options =
+        Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0);
     YamuxSession session = new YamuxSession(ends[0], true, loop, options);
     new YamuxSession(ends[1], false, loop, options).streamHandler(this::accept);
     bulk = new DuplexStream(session.open(), "/bulk", null, true);

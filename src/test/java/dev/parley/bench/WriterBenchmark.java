@@ -2,15 +2,16 @@ package dev.parley.bench;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.bus.Addresses;
-import dev.parley.bus.BusCodec;
-import dev.parley.bus.Outcomes;
-import dev.parley.bus.Submission;
-import dev.parley.bus.Submission.Source;
+import dev.parley.Copy;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.BusCodec;
+import dev.parley.node.bus.Outcomes;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.Durability;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.store.Store;
-import dev.parley.store.db.Durability;
-import dev.parley.store.db.StoreOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ public class WriterBenchmark {
     vertx = Vertx.vertx();
     BusCodec.registerAll(vertx.eventBus());
     addresses = Addresses.of(samples.node());
-    StoreOptions options = StoreOptions.at(directory).withDurability(durability);
+    StoreOptions options = Copy.with(StoreOptions.at(directory), "durability", durability);
     store = Store.open(options, InstantSource.system());
     await(store.deploy(vertx, addresses));
   }

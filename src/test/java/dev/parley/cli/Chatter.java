@@ -1,11 +1,11 @@
 package dev.parley.cli;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -4,11 +4,11 @@ import static dev.parley.Wait.await;
 
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
-import dev.parley.export.SampleRecords;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.export.SampleRecords;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

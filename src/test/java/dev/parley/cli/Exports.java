@@ -1,15 +1,15 @@
 package dev.parley.cli;
 
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.store.InlineStore;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.sync.Range;
-import dev.parley.store.InlineStore;
-import dev.parley.store.Store;
-import dev.parley.store.db.StoreOptions;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Resync;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

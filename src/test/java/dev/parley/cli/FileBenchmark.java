@@ -4,10 +4,10 @@ import static dev.parley.Wait.await;
 import static dev.parley.cli.ReplicationBenchmark.cpuSeconds;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Pieces;

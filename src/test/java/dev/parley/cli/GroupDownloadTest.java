@@ -7,8 +7,6 @@ import dev.parley.client.ApiNode;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,12 +74,6 @@ class GroupDownloadTest {
         new JsonObject(run("send", group, "hi")).getJsonArray("excluded").stream().toList());
   }
 
-  private static List<Path> cached() throws IOException {
-    try (Stream<Path> files = Files.list(directory.resolve("key.json.groups"))) {
-      return files.toList();
-    }
-  }
-
   @Test
   void commands_in_a_group_of_256_download_only_new_ops() {
     String group = group(256);
@@ -96,25 +88,12 @@ class GroupDownloadTest {
   }
 
   @Test
-  void a_damaged_cache_costs_one_download() throws IOException {
-    String group = group(20);
-    for (Path file : cached()) {
-      Files.write(file, new byte[] {1, 2, 3});
-    }
-
-    assertThat(withoutKey(group)).hasSize(19);
-    assertThat(downloadOf("send", group, "again")).isLessThan(LITTLE);
-  }
-
-  @Test
-  void forget_deletes_the_cache() throws IOException {
-    String group = group(2);
-    group(2);
-    int before = cached().size();
+  void after_forget_the_ops_are_downloaded_again() {
+    String group = group(64);
 
     run("forget", group);
-    assertThat(cached()).hasSize(before - 1);
-    run("forget", "--all");
-    assertThat(cached()).isEmpty();
+
+    assertThat(downloadOf("send", group, "second")).isGreaterThan(LITTLE);
+    assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
 import dev.parley.client.ApiNode;
-import dev.parley.export.SampleRecords;
+import dev.parley.node.export.SampleRecords;
 import dev.parley.npm.NodePrograms;
 import java.io.File;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupCheck;
 import dev.parley.node.backup.BackupDirectory;
-import dev.parley.node.backup.Progress;
+import dev.parley.node.backup.BackupProgress;
 import dev.parley.node.backup.Restore;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRef;
@@ -298,10 +298,10 @@ class KillIT {
   private void checkBackups() throws IOException {
     BackupCheck checksums = new BackupCheck();
     for (Backup backup : backups.backups()) {
-      assertThat(checksums.problems(backup, Progress.NONE)).isEmpty();
+      assertThat(checksums.problems(backup, BackupProgress.NONE)).isEmpty();
       if (backup.number() > lastBackup) {
         Path restored = directory.resolve("restored");
-        Instant begun = Restore.run(backup, restored, Progress.NONE).time();
+        Instant begun = Restore.run(backup, restored, BackupProgress.NONE).time();
         DataDirectory.assertSound(restored);
         ledger.requireAllIn(restored, begun.toEpochMilli());
         try (Stream<Path> all = Files.walk(restored)) {

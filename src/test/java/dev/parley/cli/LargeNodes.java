@@ -3,15 +3,15 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
-import dev.parley.bus.Submission.Source;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.Author;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
-import dev.parley.store.InlineStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -1,7 +1,11 @@
 package dev.parley.cli;
 
-import dev.parley.bus.Submission.Source;
+import dev.parley.Copy;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.InlineStore;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
@@ -9,9 +13,6 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
-import dev.parley.store.InlineStore;
-import dev.parley.store.Store;
-import dev.parley.store.db.StoreOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -135,7 +136,8 @@ record LargeStore(Path data, long records, int firstDay) {
 
   /** The same with more memory than a node has, which only makes filling faster. */
   private static InlineStore openForFilling(Path data) {
-    StoreOptions options = options(data).withCacheBytes(1L << 30).withWriteBufferBytes(256L << 20);
+    StoreOptions options =
+        Copy.with(options(data), "cacheBytes", 1L << 30, "writeBufferBytes", 256L << 20);
     return Store.open(options, InstantSource.system()).inline();
   }
 

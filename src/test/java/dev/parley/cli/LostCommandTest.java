@@ -133,7 +133,7 @@ class LostCommandTest {
     assertThat(attempt("dora", "chat devices --forget 12").err()).contains("no other device");
 
     run("dora", "chat lost --yes --light");
-    Files.delete(directory.resolve("dora.shared"));
+    Files.delete(directory.resolve("dora.db"));
 
     assertThat(run("dora", "chat inbox").lines())
         .singleElement()
@@ -169,7 +169,7 @@ class LostCommandTest {
     await(NetworkClient.of(club.root()).add(Address.parse(next), Role.MEMBER));
     Files.writeString(waiting.resolve("done"), dora);
     Path retired = Files.createDirectory(directory.resolve("dora.old-" + dora));
-    Files.move(directory.resolve("dora.e2ee"), retired.resolve("dora.e2ee"));
+    Files.delete(directory.resolve("dora.db"));
 
     run("dora", "chat lost");
 

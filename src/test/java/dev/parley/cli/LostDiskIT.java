@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
-import dev.parley.shell.Terminal;
+import dev.parley.cli.shell.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -34,7 +34,7 @@ class OrdinaryUserIT {
 
   private static final String NOBODY = "65534";
   private static final String REPEATED =
-      ".*\\.(LauncherIT|MainTest|UnlockedKeysAttackTest|(?!Bench)\\w+CommandTest)";
+      ".*\\.(LauncherIT|MainTest|UnlockedKeysAttackTest|(?!Bench|Demos)\\w+CommandTest)";
 
   @TempDir private Path home;
 

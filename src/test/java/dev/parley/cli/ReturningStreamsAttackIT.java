@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.parley.TestSize;
 import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
-import dev.parley.store.db.OpenFiles;
+import dev.parley.node.store.db.OpenFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

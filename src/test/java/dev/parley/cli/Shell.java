@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
-import dev.parley.shell.StandardOutput;
-import dev.parley.shell.Terminal;
+import dev.parley.cli.shell.StandardOutput;
+import dev.parley.cli.shell.Terminal;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileOutputStream;

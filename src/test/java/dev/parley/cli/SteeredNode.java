@@ -1,18 +1,19 @@
 package dev.parley.cli;
 
-import dev.parley.bus.PeerClocks;
-import dev.parley.bus.PeerCommand;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
-import dev.parley.http.push.PushNetwork;
+import dev.parley.Copy;
+import dev.parley.cli.shell.Logging;
 import dev.parley.node.Flood;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.http.push.PushNetwork;
+import dev.parley.node.store.Writers;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.shell.Logging;
-import dev.parley.store.Writers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -130,6 +131,7 @@ final class SteeredNode {
     }
     PushNetwork local =
         new PushNetwork(InetAddress::getAllByName, address -> true, Integer.parseInt(port), null);
-    return options.withHttp(options.http().withPush(options.http().push().withNetwork(local)));
+    return options.withHttp(
+        options.http().withPush(Copy.with(options.http().push(), "network", local)));
   }
 }

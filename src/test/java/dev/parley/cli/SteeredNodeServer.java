@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
-import dev.parley.shell.Logging;
+import dev.parley.cli.shell.Logging;
+import dev.parley.client.chat.SteeredDevices;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,13 +12,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Runs the nodes of the web client's tests: a {@link SteeredNode} for each TCP connection. The
  * first line says how far its clock is ahead, and the second has its settings as JSON. If the first
- * line is {@code command}, the second has a command of {@code parley} to run instead.
+ * line is {@code command}, the second has a command of {@code parley} to run instead. If it is
+ * {@code devices}, the connection steers {@link SteeredDevices}.
  */
 final class SteeredNodeServer {
 
@@ -44,11 +47,15 @@ final class SteeredNodeServer {
       JsonObject second = new JsonObject(input.readLine());
       if (first.equals("command")) {
         output.println(run(second));
+      } else if (first.equals("devices")) {
+        SteeredDevices.run(second.getLong("aheadMs"), input, output);
       } else {
         SteeredNode.run(strings(second), Long.parseLong(first), input, output);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
 import dev.parley.cli.Jar.Result;
-import dev.parley.store.Store;
-import dev.parley.store.db.StoreOptions;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.load.ProcessUsage;
+import dev.parley.cli.load.ProcessUsage;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

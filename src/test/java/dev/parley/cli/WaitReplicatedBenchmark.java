@@ -3,11 +3,11 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -8,6 +8,7 @@ import dev.parley.client.LiveEvent.NewIdentity;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;

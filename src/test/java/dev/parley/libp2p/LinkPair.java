@@ -22,8 +22,8 @@ public final class LinkPair {
 
   public final VirtualTime time;
   public final Loop loop;
-  public final Link near;
-  public final Link far;
+  public final RawConnection near;
+  public final RawConnection far;
 
   public LinkPair() {
     this(1, NEAR);
@@ -33,7 +33,7 @@ public final class LinkPair {
     time = new VirtualTime(seed);
     loop = time.loop();
     SimNetwork network = new SimNetwork(time, options);
-    List<Link> accepted = new ArrayList<>();
+    List<RawConnection> accepted = new ArrayList<>();
     Transport there = network.transport(loop, "10.0.0.2");
     var listening = there.listen(Multiaddr.parse("/ip4/10.0.0.2/tcp/4001"), accepted::add);
     until(listening::isComplete);

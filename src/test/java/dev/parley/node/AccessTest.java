@@ -100,6 +100,15 @@ class AccessTest {
   }
 
   @Test
+  void a_node_on_another_server_tells_commands_its_url() {
+    URI url = URI.create("http://127.0.0.1:8080/chat");
+    ParleyOptions options = TestNetwork.options(data).withUrl(url);
+    await(Parley.create(vertx, options.withHttp(settings(Map.of("http.listen", "false")).http())));
+
+    assertThat(UrlFile.read(data)).contains(url);
+  }
+
+  @Test
   void the_url_of_a_wildcard_listener_has_a_real_address() {
     assertThat(Outside.url(settings(Map.of("http.host", "0.0.0.0")), 3000, -1))
         .hasPort(3000)

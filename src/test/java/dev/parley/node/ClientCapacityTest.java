@@ -2,9 +2,9 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.demos.DemosServerOptions;
-import dev.parley.demos.server.signaling.SignalingServerOptions;
-import dev.parley.http.server.HttpLimits;
+import dev.parley.neighbours.demos.DemosServerOptions;
+import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.http.server.HttpLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

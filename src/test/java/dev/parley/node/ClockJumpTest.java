@@ -2,12 +2,13 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Outcome.Status;
-import dev.parley.bus.Query;
-import dev.parley.bus.StoreStats;
-import dev.parley.bus.Warning;
-import dev.parley.bus.Warning.Code;
-import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.bus.Outcome.Status;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.StoreStats;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;

@@ -4,13 +4,12 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.Wait;
-import dev.parley.bus.Committed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
@@ -19,16 +18,18 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.SigningKey;
-import dev.parley.files.FileDirectory;
-import dev.parley.files.SampleFile;
-import dev.parley.http.HttpOptions;
-import dev.parley.http.api.OtherNode;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.Committed;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.cluster.ClusterSecret;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.SampleFile;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.api.OtherNode;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -162,7 +163,7 @@ class ClusterTest {
                 options
                     .withRoles(Set.of(NodeRole.P2P))
                     .withKeyFile(ParleyOptions.at(directory.resolve("store")).keyFile())
-                    .withNetwork(options.network().withBootstrap(addresses))));
+                    .withNetwork(Copy.with(options.network(), "bootstrap", addresses))));
     try {
       await()
           .atMost(Duration.ofMinutes(2))
@@ -178,7 +179,7 @@ class ClusterTest {
   private static ParleyOptions open(String name, Parley sibling) {
     ParleyOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
     OtherNode listed = new OtherNode("https://chat.example.org", sibling.peerId());
-    return options.withHttp(options.http().withOtherNodes(List.of(listed)));
+    return options.withHttp(Copy.with(options.http(), "otherNodes", List.of(listed)));
   }
 
   @Test
@@ -381,7 +382,7 @@ class ClusterTest {
   @Test
   void an_http_process_that_others_can_reach_does_not_start_for_a_local_store() {
     ParleyOptions options = frontOptions(directory.resolve("store").resolve("node.key"));
-    ParleyOptions proxied = options.withHttp(options.http().withTrustForwardedFor(true));
+    ParleyOptions proxied = options.withHttp(Copy.with(options.http(), "trustForwardedFor", true));
 
     assertThat(catchThrowable(() -> await(Parley.create(serving, proxied))))
         .hasMessageContainingAll("is local", "--private or --open");

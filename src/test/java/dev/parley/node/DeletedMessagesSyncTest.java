@@ -2,7 +2,8 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;

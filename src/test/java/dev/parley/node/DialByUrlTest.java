@@ -4,10 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Copy;
 import dev.parley.FreePort;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.PeerCommand;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.PeerCommand;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -114,11 +115,12 @@ class DialByUrlTest {
       UnaryOperator<ParleyOptions> settings =
           options ->
               options.withNetwork(
-                  options
-                      .network()
-                      .withListen(List.of())
-                      .withAnnounce(hangs)
-                      .withKademlia(false)
+                  Copy.with(
+                          options.network().withListen(List.of()),
+                          "announce",
+                          hangs,
+                          "kademlia",
+                          false)
                       .withRememberPeers(false));
       try (TestNetwork network = TestNetwork.found(vertx, directory, settings)) {
         network.addNode("second");
@@ -131,7 +133,8 @@ class DialByUrlTest {
                 "third",
                 options ->
                     options.withNetwork(
-                        options.network().withWebSocket(NetworkOptions.WebSocketMode.OFF)));
+                        Copy.with(
+                            options.network(), "webSocket", NetworkOptions.WebSocketMode.OFF)));
 
         awaitByWebSocket(home, 2);
       }

@@ -2,15 +2,16 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.Verifier;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.store.Store;
-import dev.parley.store.Verifier;
-import dev.parley.store.db.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.parley.node;
 
-import dev.parley.bus.Submission;
-import dev.parley.bus.Submission.Source;
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;

@@ -5,25 +5,25 @@ import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
-import dev.parley.bus.Committed;
 import dev.parley.client.ApiException;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.HandedBack;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
-import dev.parley.node.backup.Progress;
+import dev.parley.node.backup.BackupProgress;
 import dev.parley.node.backup.Restore;
+import dev.parley.node.bus.Committed;
+import dev.parley.node.http.HandedBack;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -81,7 +81,7 @@ class HandBackTest {
       List<Message> messages = await(ada.messages(chat, MessageFilter.latest(10))).messages();
 
       network.stop("first");
-      Restore.run(backup, network.data("restored"), Progress.NONE);
+      Restore.run(backup, network.data("restored"), BackupProgress.NONE);
       Parley restored = network.start("restored");
       Set<Hash> gossiped = ConcurrentHashMap.newKeySet();
       vertx
@@ -124,7 +124,7 @@ class HandBackTest {
     BackupDirectory target =
         new BackupDirectory(Files.createDirectory(directory.resolve("backups")));
     return new BackupJob(data, data.resolve("node.key"), target, 0, InstantSource.system())
-        .run(BackupJob.KEEP_AS_BEFORE, Progress.NONE)
+        .run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE)
         .backup();
   }
 

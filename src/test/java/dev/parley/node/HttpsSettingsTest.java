@@ -5,7 +5,7 @@ import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -2,11 +2,12 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.MembersPage;
-import dev.parley.bus.MessageRange;
-import dev.parley.bus.MessagesPage;
-import dev.parley.bus.Query;
-import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.MessageRange;
+import dev.parley.node.bus.MessagesPage;
+import dev.parley.node.bus.Query;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

@@ -4,19 +4,20 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.Standing;
-import dev.parley.bus.Submission;
-import dev.parley.bus.Submission.Source;
+import dev.parley.Copy;
 import dev.parley.client.ApiException;
 import dev.parley.client.Author;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -112,7 +113,8 @@ class NetworkStorageTest {
 
     Parley full =
         network.start(
-            "second", options -> options.withStore(options.store().withMinFreeDiskBytes(1L << 60)));
+            "second",
+            options -> options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
     await().until(() -> standing(full, missed) == Standing.FORMER);
 
     await(NetworkClient.of(network.client(full, network.root())).remove(later));

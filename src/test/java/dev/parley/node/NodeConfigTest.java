@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.http.HttpOptions.OperationsListener;
-import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.cluster.ClusterOptions;
-import dev.parley.store.db.Durability;
+import dev.parley.node.http.HttpOptions.OperationsListener;
+import dev.parley.node.http.server.RateLimit;
+import dev.parley.node.store.db.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,22 +12,22 @@ import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
-import dev.parley.demos.mail.SampleMail;
+import dev.parley.neighbours.demos.mail.SampleMail;
+import dev.parley.node.replication.transfer.NodeFiles;
+import dev.parley.node.store.Verifier;
+import dev.parley.node.store.db.DirectoryDump;
+import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Message;
-import dev.parley.store.Verifier;
-import dev.parley.store.db.DirectoryDump;
-import dev.parley.store.rows.Column;
-import dev.parley.transfer.NodeFiles;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -42,12 +42,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node starts on a data directory of each format that there has been, and has all its data. */
+/** A node starts on a data directory of each format that it supports, and has all its data. */
 @ExtendWith(VertxExtension.class)
 class OldDirectoriesTest {
 
-  private static final int FIRST_FORMAT = 8;
-  private static final int FIRST_WITH_FILES = 9;
+  private static final int FIRST_FORMAT = 9;
   private static final int FIRST_WITH_DIRECTIVES = 10;
 
   @TempDir Path data;
@@ -76,9 +75,7 @@ class OldDirectoriesTest {
       assertThat(node.peerId()).hasToString(value(sample, "node"));
       assertNetwork(format >= FIRST_WITH_DIRECTIVES ? 4 : 3);
       assertChats();
-      if (format >= FIRST_WITH_FILES) {
-        assertFiles();
-      }
+      assertFiles();
       if (format >= FIRST_WITH_DIRECTIVES) {
         assertDirectives();
       }

@@ -3,13 +3,13 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.Query;
-import dev.parley.bus.Roster;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
@@ -68,7 +68,8 @@ class PrivatePeersOnTcpTest {
           .until(
               () ->
                   network
-                          .<Roster>ask(second.addresses().reader(), new Query.CurrentRoster())
+                          .<RosterSummary>ask(
+                              second.addresses().reader(), new Query.CurrentRoster())
                           .node(address)
                       == null);
       NetworkState state = network.state(network.first());

@@ -2,9 +2,10 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.MembersPage;
-import dev.parley.bus.Query;
-import dev.parley.node.PeerNetwork.Peer;
+import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.Query;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;

@@ -3,13 +3,14 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Draft;
+import dev.parley.Copy;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.api.OtherNode;
+import dev.parley.node.http.api.OtherNode;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
@@ -85,6 +86,8 @@ class ReplicatedWritesTest {
   private static UnaryOperator<ParleyOptions> listing(Parley peer) {
     OtherNode other = new OtherNode(TestNetwork.url(peer).toString(), peer.peerId());
     return options ->
-        options.withAccess(Access.OPEN).withHttp(options.http().withOtherNodes(List.of(other)));
+        options
+            .withAccess(Access.OPEN)
+            .withHttp(Copy.with(options.http(), "otherNodes", List.of(other)));
   }
 }

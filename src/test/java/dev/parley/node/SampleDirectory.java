@@ -2,18 +2,21 @@ package dev.parley.node;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.bus.Submission;
 import dev.parley.client.Author;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;
-import dev.parley.demos.mail.SampleMail;
-import dev.parley.files.SampleFile;
+import dev.parley.neighbours.demos.mail.SampleMail;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.files.SampleFile;
+import dev.parley.node.replication.transfer.NodeFiles;
+import dev.parley.node.store.db.DirectoryDump;
+import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Directive;
@@ -27,9 +30,6 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
-import dev.parley.store.db.DirectoryDump;
-import dev.parley.store.rows.Column;
-import dev.parley.transfer.NodeFiles;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,9 +61,7 @@ final class SampleDirectory {
   static final Bytes BENS_IDENTITY = Bytes.of(new byte[] {1, 2, 3});
   static final NetworkSettings SETTINGS = new NetworkSettings(90, 30, 5_000_000, 1_000_000);
 
-  /** Since format 9. */
   static final SampleFile FILE = SampleFile.of(ADA.address(), 1_040, 1);
-
   static final SampleFile WITHDRAWN = SampleFile.of(ADA.address(), 1_040, 2);
 
   private SampleDirectory() {}

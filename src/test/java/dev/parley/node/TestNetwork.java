@@ -3,16 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.MembersPage;
-import dev.parley.bus.NetworkQuery;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Outcomes;
-import dev.parley.bus.Query;
-import dev.parley.bus.Submission;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
+import dev.parley.Copy;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -20,8 +11,18 @@ import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Outcomes;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.NetworkQuery;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.http.HttpOptions;
 import dev.parley.node.network.RootKeyFile;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -107,9 +108,10 @@ public final class TestNetwork implements AutoCloseable {
     return ParleyOptions.at(data)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
-            NetworkOptions.DEFAULT
-                .withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")))
-                .withSyncInterval(Duration.ofMillis(200)));
+            Copy.with(
+                NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))),
+                "syncInterval",
+                Duration.ofMillis(200)));
   }
 
   public static URI url(Parley node) {
@@ -146,7 +148,8 @@ public final class TestNetwork implements AutoCloseable {
               .toList();
       return start(
           name,
-          options -> change.apply(options.withNetwork(options.network().withBootstrap(peers))));
+          options ->
+              change.apply(options.withNetwork(Copy.with(options.network(), "bootstrap", peers))));
     }
     JoinLink link = link(Terms.NONE.with(Term.USES, 1).with(Term.FOR_NODES));
     return start(name, options -> change.apply(options.withJoinLink(link)));

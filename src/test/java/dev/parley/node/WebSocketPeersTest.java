@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.bus.NetworkState;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.network.NetworkState;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
-import dev.parley.http.api.MessageBody;
-import dev.parley.http.server.HttpError;
-import dev.parley.store.Records;
+import dev.parley.node.http.api.MessageBody;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.store.Records;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
-import dev.parley.client.Attachment;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.Ready;
@@ -20,24 +17,19 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.chat.Outgoing;
+import dev.parley.client.content.Draft;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.rxjava3.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,10 +80,10 @@ class ClientsTest {
     return bob.allMessages(toAlice, filter).map(Message::text).toList().blockingGet();
   }
 
-  private static EncryptedClient withKeys(ParleyClient client) {
-    EncryptedClient encrypted = EncryptedClient.of(client, DeviceStore.inMemory());
-    encrypted.keys().publish().blockingGet();
-    return encrypted;
+  private static ChatClient withKeys(ParleyClient client) {
+    ChatClient chat = ChatClient.of(client, ChatStorage.inMemory());
+    chat.publishKey().blockingAwait();
+    return chat;
   }
 
   @Test
@@ -115,13 +107,14 @@ class ClientsTest {
   }
 
   @Test
-  void a_missing_identity_is_an_empty_maybe() {
-    assertThat(bob.identity(alice.address()).isEmpty().blockingGet()).isTrue();
+  void a_missing_message_is_an_empty_maybe() {
+    ChatClient reader = withKeys(bob);
+    assertThat(reader.message(toAlice, Hash.of(new byte[Hash.LENGTH])).isEmpty().blockingGet())
+        .isTrue();
 
-    Bytes blob = Bytes.of(new byte[] {1, 2});
-    alice.putIdentity(blob).blockingGet();
+    Hash id = alice.send(toBob, Draft.text("here"), COMMITTED).blockingGet().key();
 
-    assertThat(bob.identity(alice.address()).blockingGet().blob()).isEqualTo(blob);
+    assertThat(reader.message(toAlice, id).blockingGet().text()).isEqualTo("here");
   }
 
   @Test
@@ -180,44 +173,37 @@ class ClientsTest {
 
     assertThat(groups.allMembers(group, 1).map(Member::address).blockingIterable())
         .containsExactlyInAnyOrder(alice.address(), bob.address());
-    assertThat(alice.allConversations(InboxFilter.ALL, 1).blockingIterable())
+    assertThat(alice.allConversations(1).blockingIterable())
         .extracting(Conversation::recipient)
         .containsExactlyInAnyOrder(toBob, new Recipient.Group(group));
   }
 
   @Test
-  void files_and_names_arrive_through_the_encrypted_client() {
-    EncryptedClient sender = withKeys(alice);
-    EncryptedClient reader = withKeys(bob);
+  void files_and_names_arrive() {
+    ChatClient sender = withKeys(alice);
+    ChatClient reader = withKeys(bob);
     byte[] bytes = {1, 2, 3};
     sender
         .setName("Alice")
         .andThen(
-            FileClient.of(sender, DeviceStore.inMemory())
-                .send(
-                    toBob, List.of(FileUpload.of("a.bin", bytes)), Content.Text.of(""), COMMITTED))
+            sender.send(
+                toBob,
+                Outgoing.of("").withFile(FileUpload.of("a.bin", bytes)).withConcern(COMMITTED)))
         .blockingGet();
 
-    ReadMessage read = reader.allMessages(toAlice, MessageFilter.latest(5)).blockingSingle();
-    Attachment file = ((Content.Text) read.content()).files().get(0);
+    ChatMessage message = reader.allMessages(toAlice, MessageFilter.latest(5)).blockingSingle();
+    FileDownload file = message.downloads().get(0);
 
-    assertThat(read.protection()).isInstanceOf(Protection.Encrypted.class);
-    assertThat(
-            FileClient.of(reader, DeviceStore.inMemory()).stream(
-                    FileDownload.of(toAlice, alice.address(), file))
-                .map(Buffer::getBytes)
-                .blockingSingle())
-        .isEqualTo(bytes);
+    assertThat(message.isEncrypted()).isTrue();
+    assertThat(reader.stream(file, 1, 3).blockingSingle().getBytes()).containsExactly(2, 3);
     assertThat(reader.names(List.of(alice.address())).blockingGet())
         .isEqualTo(Map.of(alice.address(), "Alice"));
   }
 
   @Test
   void a_chat_client_emits_decrypted_messages_and_lists_its_replies() {
-    ChatClient sender = ChatClient.of(alice, ChatStorage.inMemory());
-    ChatClient bot = ChatClient.of(bob, ChatStorage.inMemory());
-    sender.encrypted().keys().publish().blockingGet();
-    bot.encrypted().keys().publish().blockingGet();
+    ChatClient sender = withKeys(alice);
+    ChatClient bot = withKeys(bob);
     String cursor = bot.events().blockingFirst().cursor();
     sender.send(toBob, "ping").blockingGet();
 
@@ -230,15 +216,5 @@ class ClientsTest {
     assertThat(sender.allMessages(toBob, MessageFilter.latest(1)).blockingIterable())
         .extracting(ChatMessage::text)
         .containsExactly("ping pong", "ping");
-  }
-
-  @Test
-  void the_history_finds_what_was_read() {
-    LocalHistory files = LocalHistory.in(directory.resolve("history"), bobsKey);
-    HistoryClient history = HistoryClient.of(withKeys(bob), files);
-    sendToBob("lunch at noon", "or later", "or never");
-
-    assertThat(history.allMessages(toAlice, MessageFilter.latest(2)).blockingIterable()).hasSize(3);
-    assertThat(history.search("lunch", MessageFilter.latest(10)).blockingGet().found()).hasSize(1);
   }
 }

@@ -4,22 +4,21 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.bus.Committed;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.HttpOptions;
-import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.BlockedLoops;
 import dev.parley.node.NetworkOptions;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Committed;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.SignedRecord;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.exceptions.MissingBackpressureException;
@@ -98,8 +97,7 @@ class ParleyTest {
   @Test
   void sent_messages_appear_in_the_stream() {
     Parley node = Parley.create(vertx, options).blockingGet();
-    TestSubscriber<String> texts =
-        node.committed().map(record -> ((Message) record).text()).take(3).test();
+    TestSubscriber<String> texts = node.committed().map(Message::text).take(3).test();
 
     Completable.concatArray(
             send(node, "one").ignoreElement(),
@@ -109,7 +107,6 @@ class ParleyTest {
 
     // On this thread: the event loop that the sends end on may be the one that the records come by.
     texts.awaitDone(30, TimeUnit.SECONDS).assertComplete().assertValues("one", "two", "three");
-    assertThat(node.peerId()).isEqualTo(node.getDelegate().peerId());
   }
 
   @Test
@@ -137,10 +134,10 @@ class ParleyTest {
   @Test
   void a_subscriber_that_is_too_slow_gets_an_error_instead_of_a_gap() {
     Parley node = Parley.create(vertx, options).blockingGet();
-    TestSubscriber<SignedRecord> stalled = node.committed().test(0);
-    TestSubscriber<SignedRecord> first = node.committed().take(1).test();
+    TestSubscriber<Message> stalled = node.committed().test(0);
+    TestSubscriber<Message> first = node.committed().take(1).test();
     send(node, "one").blockingGet();
-    Committed commit = new Committed(first.awaitCount(1).values());
+    Committed commit = new Committed(List.copyOf(first.awaitCount(1).values()));
 
     for (int i = 0; i < 2000; i++) {
       vertx.getDelegate().eventBus().publish(node.getDelegate().addresses().committed(), commit);

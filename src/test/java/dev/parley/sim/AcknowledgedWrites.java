@@ -1,7 +1,8 @@
 package dev.parley.sim;
 
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -11,7 +12,6 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.store.InlineStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,20 +1,20 @@
 package dev.parley.sim;
 
 import dev.parley.crypto.Signatures;
-import dev.parley.gossip.RecordGossip;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PubSub;
 import dev.parley.libp2p.Topic;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.pubsub.GossipSub;
+import dev.parley.node.replication.gossip.RecordGossip;
+import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.intake.WorkerPool;
+import dev.parley.node.replication.sync.Sync;
+import dev.parley.node.replication.sync.SyncOptions;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.replica.RecordVerifier;
-import dev.parley.replica.WorkerPool;
-import dev.parley.sync.Sync;
-import dev.parley.sync.SyncOptions;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Random;

@@ -1,10 +1,11 @@
 package dev.parley.sim;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Outcome;
-import dev.parley.bus.PeerClocks;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
+import dev.parley.node.replication.intake.RecordStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
@@ -12,7 +13,6 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.sync.RangeDigest;
-import dev.parley.replica.RecordStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,18 +1,18 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.PeerClocks;
-import dev.parley.bus.Query;
-import dev.parley.bus.Roster;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.Loop;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.PeerClocks;
+import dev.parley.node.replication.intake.RecordStore;
+import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.replica.RecordStore;
-import dev.parley.store.InlineStore;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -242,7 +242,7 @@ final class MachineStore implements RecordStore {
 
   @Override
   public boolean isPrivate() {
-    return ((Roster) store.answer(new Query.CurrentRoster())).id() != null;
+    return ((RosterSummary) store.answer(new Query.CurrentRoster())).id() != null;
   }
 
   @Override

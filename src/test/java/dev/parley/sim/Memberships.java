@@ -1,7 +1,8 @@
 package dev.parley.sim;
 
-import dev.parley.bus.MembersPage;
-import dev.parley.bus.Query;
+import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.Query;
+import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
@@ -11,7 +12,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.store.InlineStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,9 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Query;
-import dev.parley.bus.Roster;
-import dev.parley.bus.Standing;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;
@@ -14,7 +15,6 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.Term;
-import dev.parley.store.InlineStore;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -124,7 +124,7 @@ final class RosterOracle {
 
   /** Without the versions, which each node counts for itself. */
   private static List<Object> shown(SimMachine machine) {
-    Roster roster = (Roster) machine.store().answer(new Query.CurrentRoster());
+    RosterSummary roster = (RosterSummary) machine.store().answer(new Query.CurrentRoster());
     return List.of(
         roster.name(),
         roster.root(),

@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;

@@ -1,6 +1,6 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Outcome;
+import dev.parley.node.bus.Outcome;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;

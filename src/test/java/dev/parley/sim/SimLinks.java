@@ -1,9 +1,9 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Query;
-import dev.parley.bus.Roster;
-import dev.parley.bus.Submission.Source;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -73,7 +73,7 @@ final class SimLinks {
     SimUser node = machine.signer();
     Terms terms = anyTerms().with(Term.INVITER, users.anybody().address());
     Draft add = Draft.add(node, key.address(), Role.INVITATION).with(terms);
-    ((Roster) machine.store().answer(new Query.CurrentRoster()))
+    ((RosterSummary) machine.store().answer(new Query.CurrentRoster()))
         .nodes().stream()
             .filter(one -> one.address().equals(node.address()))
             .map(own -> roster.push(machine, add, List.of(own.add())))

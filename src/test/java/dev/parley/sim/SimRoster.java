@@ -1,8 +1,8 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

@@ -1,11 +1,11 @@
 package dev.parley.sim;
 
-import dev.parley.bus.LiveFile;
-import dev.parley.bus.OptionalAnswer;
-import dev.parley.bus.Query;
-import dev.parley.bus.files.FileRequest;
-import dev.parley.bus.files.FileState;
-import dev.parley.files.SampleFile;
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.files.FileRequest;
+import dev.parley.node.bus.files.FileState;
+import dev.parley.node.files.SampleFile;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Pieces;

@@ -1,6 +1,8 @@
 package dev.parley.sim;
 
-import dev.parley.bus.Submission.Source;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.InlineStore;
+import dev.parley.node.store.Verifier;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
@@ -9,8 +11,6 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.sync.RangeDigest;
 import dev.parley.sim.Plan.Trait;
-import dev.parley.store.InlineStore;
-import dev.parley.store.Verifier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package dev.parley.sim;
 
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.sync.Range;
 import dev.parley.protocol.sync.RangeDigest;
-import dev.parley.store.InlineStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;

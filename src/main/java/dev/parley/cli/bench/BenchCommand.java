@@ -1,6 +1,6 @@
 package dev.parley.cli.bench;
 
-import dev.parley.shell.Command;
+import dev.parley.cli.shell.Command;
 
 /** {@code parley bench}: measurements. */
 public final class BenchCommand extends Command {

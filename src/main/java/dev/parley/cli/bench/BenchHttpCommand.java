@@ -1,17 +1,17 @@
 package dev.parley.cli.bench;
 
+import dev.parley.cli.load.BenchReport;
+import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadPlan.Mode;
+import dev.parley.cli.load.LoadReport;
+import dev.parley.cli.load.LoadRun;
+import dev.parley.cli.load.SpawnedNode;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.WriteConcern;
-import dev.parley.load.BenchReport;
-import dev.parley.load.LoadPlan;
-import dev.parley.load.LoadPlan.Mode;
-import dev.parley.load.LoadReport;
-import dev.parley.load.LoadRun;
-import dev.parley.load.SpawnedNode;
 import dev.parley.protocol.NodeId;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.parley.cli.bench;
 
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 
 /** {@code parley chat block}: blocks a user, or lists the blocked ones. */
@@ -30,9 +30,8 @@ final class BlockCommand extends Command implements Runnable {
     try (BlockingClient link = chat.open()) {
       link.sync();
       for (Address one : link.settings().blocked()) {
-        out().println(chat.json() ? new JsonObject().put("address", one.toString()).encode() : one);
+        chat.print(new JsonObject().put("address", one.toString()), one);
       }
     }
-    out().flush();
   }
 }

@@ -1,13 +1,13 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.key.Passphrase;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.Progress;
 import dev.parley.client.archive.Archive;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
-import dev.parley.shell.Progress;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,11 +36,11 @@ final class ChatBackupCommand extends Command implements Callable<Void> {
     SigningKey key = chat.key();
     char[] chosen = passphrase.get().chosen();
     boolean isComplete;
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       isComplete = FetchCommand.tryToFetch(link, any -> true, err());
     }
     Archive.Contents saved =
-        Archive.save(file, chosen, key, chat.storageWithHistory(), progress("saving", err()));
+        Archive.save(file, chosen, key, chat.storage(), progress("saving", err()));
     JsonObject json =
         json(key.address(), saved).put("file", file.toString()).put("complete", isComplete);
     out().println(chat.json() ? Printable.json(json) : "Saved " + describe(saved) + " to " + file);

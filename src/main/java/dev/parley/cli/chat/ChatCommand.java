@@ -1,18 +1,19 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ChatSetting;
+import dev.parley.cli.chat.text.ChatSetting;
+import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
-import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.history.Answer;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,13 +21,12 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** {@code parley chat}: sends and reads messages through a node. */
 public final class ChatCommand extends Command implements Callable<Integer> {
 
   static final String RECIPIENT = "PEER_OR_GROUP";
-
-  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
 
   private final UserKeyFile keyFile = new UserKeyFile(this);
   private final Argument<List<URI>> nodes =
@@ -34,13 +34,13 @@ public final class ChatCommand extends Command implements Callable<Integer> {
               "--node",
               "URL",
               URI.class,
-              "The node, by default " + DEFAULT_NODE + ".",
+              "The node, by default PARLEY_NODE, the one that `join` has remembered, or "
+                  + DefaultNode.LOCAL
+                  + ".",
               "Repeatable: if a node fails, the next one is used.")
           .inherited();
   private final Argument<Boolean> json = jsonLinesFlag().inherited();
   private final InteractiveChat interactive = new InteractiveChat(this);
-
-  private SigningKey key;
 
   public ChatCommand() {
     super("Send and read messages, interactively or with the commands below.");
@@ -82,10 +82,10 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(options(), storageWithHistory());
+    return interactive.run(options(), storage());
   }
 
-  /** Prints a warning if the answer comes from the local history only, or could not be saved. */
+  /** Prints a warning if the answer has only what this device had before. */
   void explain(Answer<?> answer) {
     ChatFormat.warning(answer).ifPresent(err()::println);
   }
@@ -95,53 +95,26 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storage()).reportingTo(err());
   }
 
-  /** The same with an event loop, so that several pieces of a file are in flight. */
-  BlockingClient openForFiles() {
+  /**
+   * The same with an event loop, for events, and so that several pieces of a file are in flight.
+   */
+  BlockingClient openWithEventLoop() {
     return BlockingClient.open(options(), storage()).reportingTo(err());
   }
 
   /** The same with another default for the node. */
   BlockingClient open(URI node) {
-    return BlockingClient.blocking(options(node, key()), storage());
+    return BlockingClient.blocking(options(() -> node, key()), storage());
   }
 
   /** The same with a throwaway key, so it needs no key file. */
   BlockingClient openAnonymously(URI node) {
-    return BlockingClient.blocking(options(node, SigningKey.random()));
+    return BlockingClient.blocking(options(() -> node, SigningKey.random()));
   }
 
-  /** Connects, and keeps the messages that are read. */
-  BlockingClient openWithHistory() {
-    return BlockingClient.blocking(options(), storageWithHistory()).reportingTo(err());
-  }
-
-  /** The same with another default for the node. */
-  BlockingClient openWithHistory(URI node) {
-    return BlockingClient.blocking(options(node, key()), storageWithHistory());
-  }
-
-  /** Connects with the history, so that a delete that arrives erases its message there. */
-  BlockingClient openWithEvents() {
-    return BlockingClient.open(options(), storageWithHistory());
-  }
-
-  /** Deletes what this device has kept of a chat, or of all chats if {@code with} is null. */
-  void forget(Recipient with) throws IOException {
-    ChatStorage storage = storageWithHistory();
-    if (with == null) {
-      storage.history().forgetAll();
-      storage.groups().forgetAll();
-      return;
-    }
-    storage.history().forget(with);
-    if (with instanceof Recipient.Group group) {
-      storage.groups().forget(group.chat());
-    }
-  }
-
-  /** What this device stores for the user, without the history. It needs no node. */
+  /** What this device stores for the user. It needs no node. */
   ChatStorage storage() {
-    return keyFile.storage(key());
+    return keyFile.account().storage();
   }
 
   UserKeyFile keyFile() {
@@ -150,7 +123,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Changes what the user's devices agree on. Without a node, a later command sends it. */
   void share(Function<ChatClient, Future<?>> change) {
-    try (BlockingClient link = openWithHistory()) {
+    try (BlockingClient link = open()) {
       link.await(change.apply(link.chat()));
       warnIfUnsent(link);
     }
@@ -161,29 +134,25 @@ public final class ChatCommand extends Command implements Callable<Integer> {
       err()
           .println(
               "It holds here, but your other devices could not be told yet. `parley chat devices` tries again.");
-      err().flush();
     }
-  }
-
-  ChatStorage storageWithHistory() {
-    return storage().withHistory(keyFile.history(key()));
   }
 
   /** Asks for the passphrase once. */
   SigningKey key() {
-    if (key == null) {
-      key = keyFile.unlock();
-    }
-    return key;
+    return keyFile.account().key();
   }
 
   private ClientOptions options() {
-    return options(DEFAULT_NODE, key());
+    return options(() -> keyFile.account().node().orElse(DefaultNode.LOCAL), key());
   }
 
-  private ClientOptions options(URI byDefault, SigningKey signer) {
+  private ClientOptions options(Supplier<URI> byDefault, SigningKey signer) {
+    List<URI> urls =
+        nodes.get().isEmpty()
+            ? List.of(DefaultNode.inEnvironment(this).orElseGet(byDefault))
+            : nodes.get();
     try {
-      return ClientOptions.of(nodes.get().isEmpty() ? List.of(byDefault) : nodes.get(), signer);
+      return ClientOptions.of(urls, signer);
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     }
@@ -198,7 +167,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     if (json.get()) {
       JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
       out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
-      out().flush();
       return;
     }
     print(sent.receipt());
@@ -207,6 +175,10 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   void print(Receipt receipt) {
     out().println(json.get() ? ChatJson.receipt(receipt).encode() : ChatFormat.receipt(receipt));
-    out().flush();
+  }
+
+  /** Prints a result for scripts if {@code --json} is given, and otherwise for people. */
+  void print(JsonObject forScripts, Object forPeople) {
+    out().println(json.get() ? Printable.json(forScripts) : forPeople);
   }
 }

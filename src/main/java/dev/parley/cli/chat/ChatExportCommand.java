@@ -1,15 +1,12 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.SecretFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatExport;
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.history.LocalHistory;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -18,6 +15,8 @@ import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** {@code parley chat export}: writes one chat as a web page or as JSON. */
@@ -43,9 +42,8 @@ final class ChatExportCommand extends Command implements Callable<Void> {
     if (!isJson && !file.toString().endsWith(".html")) {
       throw wrongUsage("FILE must end in .html or .json");
     }
-    ChatStorage storage = chat.storageWithHistory();
-    boolean isComplete = fetch(storage.history());
-    ChatExport export = ChatExport.of(storage, with.get());
+    boolean isComplete = fetch();
+    ChatExport export = ChatExport.of(chat.storage(), chat.key().address(), with.get());
     SecretFile.replaceConcurrently(
         file,
         channel -> {
@@ -59,22 +57,19 @@ final class ChatExportCommand extends Command implements Callable<Void> {
         });
     JsonObject json =
         JsonObject.of("file", file.toString(), "messages", messages, "complete", isComplete);
-    out()
-        .println(
-            chat.json()
-                ? Printable.json(json)
-                : "Exported " + ChatBackupCommand.count(messages, "message") + " to " + file);
-    out().flush();
+    chat.print(json, "Exported " + ChatBackupCommand.count(messages, "message") + " to " + file);
     return null;
   }
 
-  private boolean fetch(LocalHistory history) {
-    try (BlockingClient link = chat.openWithHistory()) {
-      if (!FetchCommand.tryToFetch(link, with.get()::equals, err())) {
+  private boolean fetch() {
+    Set<Recipient> accepted = new HashSet<>();
+    try (BlockingClient link = chat.open()) {
+      if (!FetchCommand.tryToFetch(
+          link, one -> accepted.add(one) && one.equals(with.get()), err())) {
         return false;
       }
     }
-    boolean isAccepted = history.fetchNotes().chats().contains(with.get().chat(history.user()));
+    boolean isAccepted = accepted.contains(with.get());
     if (!isAccepted) {
       err().println("The node does not list it among your accepted chats, so nothing was fetched.");
     }

@@ -1,48 +1,42 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ContentText;
-import dev.parley.client.Content;
+import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.chat.text.MessageLines;
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
-import dev.parley.client.Mention;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.chat.Entry;
-import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
-import dev.parley.client.conversation.ChatTimer;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.client.history.Answer;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats chats for people. Text from others is made {@link Printable}. */
 final class ChatFormat {
-
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
-  private static final DateTimeFormatter DATE = TimeText.DATE;
 
   private final BlockingClient link;
   private final Address self;
@@ -52,57 +46,29 @@ final class ChatFormat {
     this.self = link.client().address();
   }
 
-  /** The lines of a message that has just arrived; {@code prefix} names its chat. */
-  List<String> timed(ChatMessage message, String prefix) {
-    List<String> lines = new ArrayList<>();
-    add(lines, prefix, TIME, message, link.names(message.users()));
-    return lines;
-  }
-
-  /** The lines of a page with the time of day. */
-  List<String> timed(ChatPage page) {
-    return lines(TIME, page, page.peerRead(), false);
-  }
-
   /**
-   * The lines of a page with dates.
+   * The lines of a page with dates, the oldest message first.
    *
    * @param peerRead how far the peer has read, null for a page that does not say so
    */
   List<String> dated(ChatPage page, ReadPosition peerRead, boolean withIds) {
-    return lines(DATE, page, peerRead, withIds);
-  }
-
-  /** The oldest message first. A line below the user's last one says that the peer has read it. */
-  private List<String> lines(
-      DateTimeFormatter form, ChatPage page, ReadPosition peerRead, boolean withIds) {
     List<String> lines = new ArrayList<>();
     page.rejected().forEach(rejected -> lines.add(0, rejected(rejected)));
-    List<ChatMessage> newestFirst = page.messages();
     Map<Address, String> names =
-        link.names(newestFirst.stream().flatMap(message -> message.users().stream()).toList());
-    ChatMessage lastOwn = newestFirst.stream().filter(ChatMessage::own).findFirst().orElse(null);
-
-    int locked = 0;
-    for (int i = newestFirst.size() - 1; i >= 0; i--) {
-      ChatMessage message = newestFirst.get(i);
-      if (Entry.of(message).isUndecrypted()) {
-        locked++;
-        if (i == 0 || !Entry.of(newestFirst.get(i - 1)).isUndecrypted()) {
-          boolean hasMore = page.next() != null && i + locked == newestFirst.size();
-          lines.add("-- " + ContentText.undecrypted(Entry.of(message), locked, hasMore));
-          locked = 0;
-        }
-        continue;
-      }
-      add(lines, withIds ? MessageLookup.id(message) + ' ' : "", form, message, names);
-      if (message == lastOwn && peerRead != null) {
-        ReadReceipt.of(peerRead, message.hlc(), kept())
-            .ifPresent(
-                read ->
-                    lines.add(read.time() == null ? "Read" : "Read " + time(form, read.time())));
-      }
-    }
+        link.names(page.messages().stream().flatMap(message -> message.users().stream()).toList());
+    MessageLines format =
+        new MessageLines(
+            self,
+            TimeText.DATE,
+            user -> name(user, names),
+            one -> ' ' + MessageLookup.id(one.id()));
+    lines.addAll(
+        format.page(
+            page.messages().stream().sorted().toList(),
+            page.next() != null,
+            one -> withIds ? MessageLookup.id(one.id()) + ' ' : "",
+            own ->
+                peerRead == null ? Optional.empty() : ReadReceipt.of(peerRead, own.hlc(), kept())));
     return lines;
   }
 
@@ -110,116 +76,22 @@ final class ChatFormat {
     return link.await(link.client().status().map(ReadReceipt::keptBy).otherwise(Limits.RETENTION));
   }
 
-  static String date(Instant time) {
-    return time(DATE, time);
-  }
-
-  /** A quote, a gap and reactions have lines of their own, which a text cannot imitate. */
-  private void add(
-      List<String> lines,
-      String prefix,
-      DateTimeFormatter form,
-      ChatMessage message,
-      Map<Address, String> names) {
-    if (message.missingBefore()) {
-      lines.add("-- " + ContentText.MISSING);
-    }
-    if (message.quote() != null && message.deletedBy() == null) {
-      lines.add(
-          Printable.of(
-              "In reply to " + ContentText.of(message.quote(), user -> name(user, names))));
-    }
-    lines.add(
-        prefix
-            + time(form, message.time())
-            + ' '
-            + name(message.author(), names)
-            + "> "
-            + Printable.of(text(message, user -> name(user, names)))
-            + remarks(message));
-    if (!message.reactions().counts().isEmpty()) {
-      lines.add(
-          message.reactions().counts().stream()
-              .map(count -> Printable.of(ContentText.of(count)))
-              .collect(Collectors.joining("  ", "Reactions: ", "")));
-    }
-  }
-
-  private static String text(ChatMessage message, Function<Address, String> name) {
-    if (message.deletedBy() != null) {
-      return ContentText.deleted(message.author(), message.deletedBy(), name);
-    }
-    Content content =
-        message.content() instanceof Content.Text text
-            ? Content.Text.of(ContentText.withNames(text, name)).withFiles(text.files())
-            : message.content();
-    return ContentText.of(content, ' ' + MessageLookup.id(message));
-  }
-
-  private static String remarks(ChatMessage message) {
-    if (message.deletedBy() != null) {
-      return "";
-    }
-    boolean isForwarded = message.content() instanceof Content.Text text && text.forwarded();
-    return (isForwarded ? " (forwarded)" : "")
-        + (message.editedAt() == null ? "" : " (edited)")
-        + (message.disappearsAt() == null
-            ? ""
-            : " (disappears " + date(message.disappearsAt()) + ")")
-        + EncryptionFormat.remark(message.read());
-  }
-
-  /** Describes a reaction, an edit, a delete or a new timer. */
-  String change(ChatMessage change) {
-    Map<Address, String> names = link.names(change.users());
-    return name(change.author(), names)
-        + ' '
-        + Printable.of(action(change.content(), user -> name(user, names)))
-        + (change.read().record().directive().erases().isEmpty()
-            ? EncryptionFormat.remark(change.read())
-            : "");
-  }
-
-  private static String action(Content change, Function<Address, String> name) {
-    if (change instanceof Content.Timer timer) {
-      return ChatTimer.describeChange(timer.duration());
-    } else if (change instanceof Content.Edit) {
-      return "edited a message: " + ContentText.withNames(change, name);
-    } else if (change instanceof Content.Reaction) {
-      return change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
-    }
-    int count = change.targets().size();
-    return "deleted " + (count == 1 ? "a message" : count + " messages");
-  }
-
-  /** Describes a change to a group. */
-  String update(GroupUpdate update) {
-    Map<Address, String> names = link.names(update.users());
-    return Printable.of(update.describe(user -> name(user, names)));
-  }
-
   /** Explains that a dialog is hidden, if its peer is blocked. */
   Optional<String> blocked(Recipient with, String unblock) {
     return with instanceof Recipient.Peer peer
             && link.await(link.chat().blocked()).contains(peer.address())
-        ? Optional.of(
-            "You have blocked this person, so their answers are hidden. To see the conversation: "
-                + unblock
-                + ' '
-                + with)
+        ? Optional.of(Notices.hidden(with, unblock))
         : Optional.empty();
   }
 
-  /** A warning if the answer comes from the local history only, or could not be saved. */
+  /** A warning if the answer has only what this device had before. */
   static Optional<String> warning(Answer<?> answer) {
     if (answer.failure() == null) {
       return Optional.empty();
     }
     String reason = Printable.of(FailureText.of(answer.failure()));
     return Optional.of(
-        answer.isLocal()
-            ? reason + " This is what you have read before."
-            : "Not kept for later: " + reason);
+        reason + (reason.endsWith("?") ? "" : ".") + " This is what you have read before.");
   }
 
   /**
@@ -235,7 +107,7 @@ final class ChatFormat {
     return name == null ? part : part + ' ' + Printable.of(name);
   }
 
-  static String rejected(Rejected rejected) {
+  private static String rejected(Rejected rejected) {
     return "!! the node sent something whose signature is wrong: "
         + Printable.of(rejected.id() + " " + rejected.reason());
   }
@@ -311,7 +183,7 @@ final class ChatFormat {
     return String.format(
         "%s %s %s> %s",
         found.chat(),
-        date(found.time()),
+        TimeText.date(found.time()),
         found.own() ? "you" : found.author(),
         Printable.of(summary(found.content(), names)));
   }
@@ -320,7 +192,7 @@ final class ChatFormat {
       Conversation line, Map<Address, String> names, boolean isMentioned, List<String> marks) {
     StringBuilder text = new StringBuilder();
     long ms = line.activityMs();
-    text.append(ms == 0 ? " ".repeat(16) : time(DATE, ms)).append("  ");
+    text.append(ms == 0 ? " ".repeat(16) : TimeText.date(ms)).append("  ");
     String unread = line.unread() + (line.unreadCapped() ? "+" : "");
     text.append(line.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", unread));
     text.append(isMentioned ? " @ " : "   ").append(line.recipient());
@@ -366,24 +238,16 @@ final class ChatFormat {
 
   private static String member(Member member) {
     String role = member.rank() > 0 ? "admin " + member.rank() : member.role().toString();
-    String since = time(DATE, Hlc.physicalMs(member.since()));
+    String since = TimeText.date(Hlc.physicalMs(member.since()));
     String by =
         member.addedBy().equals(member.address())
             ? ""
             : " by " + (member.inviter() == null ? "" : "a link of ") + member.invitedBy();
-    String read = member.read() == null ? "" : ", last read " + time(DATE, member.read().ts());
+    String read = member.read() == null ? "" : ", last read " + TimeText.date(member.read().ts());
     return "%s  %-9s since %s%s%s".formatted(member.address(), role, since, by, read);
   }
 
   static String receipt(Receipt receipt) {
     return Printable.of(receipt.status()) + ' ' + receipt.key();
-  }
-
-  private static String time(DateTimeFormatter form, long ms) {
-    return time(form, ChatMessage.time(ms));
-  }
-
-  private static String time(DateTimeFormatter form, Instant time) {
-    return TimeText.of(form, time);
   }
 }

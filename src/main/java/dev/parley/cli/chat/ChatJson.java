@@ -1,10 +1,7 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
-import dev.parley.client.Markup;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
@@ -12,6 +9,9 @@ import dev.parley.client.RecordJson;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.Quote;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonArray;
@@ -39,6 +39,8 @@ final class ChatJson {
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
     JsonObject json = RecordJson.message(message.read().message());
+    // A text that was signed again has the id and the place of its first attempt.
+    json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
     // A message from an archive has zeros in the place of its signature.
     if (json.getString("sig").matches("0+")) {
       List.of("origin", "sig", "sig_version").forEach(json::remove);

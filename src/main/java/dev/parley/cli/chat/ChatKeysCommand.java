@@ -1,11 +1,12 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.Mnemonic;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 
@@ -92,19 +93,14 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
 
   private void show(Mnemonic second) {
     String words = second.words();
-    out().println(chat.json() ? new JsonObject().put("words", words).encode() : words);
-    out().flush();
+    chat.print(new JsonObject().put("words", words), words);
     err()
         .println(
             "Write down this second set of words: it opens your new messages, and is never shown again."
                 + " Keep your first words or your key file too.");
-    err().flush();
   }
 
   private void print(KeyStatus status) {
-    out()
-        .println(
-            chat.json() ? EncryptionFormat.json(status).encode() : EncryptionFormat.of(status));
-    out().flush();
+    chat.print(EncryptionFormat.json(status), Notices.of(status));
   }
 }

@@ -2,14 +2,14 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.key.Passphrase;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.archive.Archive;
 import dev.parley.client.archive.ArchiveException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.TimeText;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,9 +65,7 @@ final class ChatRestoreCommand extends Command implements Callable<Void> {
       err().flush();
       keyFile.create(key, light.get() ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
     }
-    archive.restore(
-        keyFile.storage(key).withHistory(keyFile.history(key)),
-        ChatBackupCommand.progress("restoring", err()));
+    archive.restore(chat.storage(), ChatBackupCommand.progress("restoring", err()));
     Archive.Contents contents = archive.contents();
     JsonObject json =
         ChatBackupCommand.json(key.address(), contents).put("skipped_files", contents.files());

@@ -1,9 +1,9 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.ChatSetting;
+import dev.parley.cli.chat.text.ChatSetting;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 
 /** {@code parley chat mute}, {@code pin} and their opposites. */
 final class ChatSettingCommand extends Command implements Runnable {

@@ -1,14 +1,13 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.e2ee.MissingKeysException;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -34,7 +33,7 @@ final class DevicesCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       DevicesClient devices = link.chat().devices();
       link.await(devices.sync());
       if (forget.get() != null) {
@@ -45,9 +44,8 @@ final class DevicesCommand extends Command implements Runnable {
       }
       chat.warnIfUnsent(link);
       for (OwnDevice device : link.await(DeviceLines.read(devices))) {
-        out().println(chat.json() ? Printable.json(json(device)) : DeviceLines.of(device));
+        chat.print(json(device), DeviceLines.of(device));
       }
-      out().flush();
     } catch (MissingKeysException e) {
       throw EncryptionFormat.advise(e, null);
     }

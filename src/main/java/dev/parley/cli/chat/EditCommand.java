@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Sent;
 import io.vertx.core.Future;
 
 /** {@code parley chat edit}: replaces the text of one of the user's messages. */

@@ -1,13 +1,13 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.shell.Failure;
+import dev.parley.client.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -19,27 +19,6 @@ import java.util.stream.Collectors;
 final class EncryptionFormat {
 
   private EncryptionFormat() {}
-
-  static String of(KeyStatus status) {
-    if (status instanceof KeyStatus.Ready ready) {
-      return "Messages to you are encrypted. Your key was published "
-          + ChatFormat.date(ready.since())
-          + '.';
-    } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
-      return "Your keys for encrypted messages were made or replaced on another device, "
-          + ChatFormat.date(elsewhere.since())
-          + ". Give your newest twelve words to `parley chat keys enter`. If they"
-          + " are lost: `parley chat keys reset`.";
-    } else if (status instanceof KeyStatus.Unpublished unpublished) {
-      return unpublished.seenBefore()
-          ? "The node shows no key of yours for encrypted messages, although you have published one."
-              + " It may be hiding it. `parley chat keys publish` publishes it again."
-          : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
-              + " them with `parley chat keys publish`. If you have just imported recovery words, check"
-              + " them first: no account here has them.";
-    }
-    return "The node is still fetching records, so it doesn't know your key. Ask again later.";
-  }
 
   static JsonObject json(KeyStatus status) {
     JsonObject json = new JsonObject();
@@ -59,7 +38,7 @@ final class EncryptionFormat {
    */
   static RuntimeException advise(RuntimeException failure, String plain) {
     if (failure instanceof MissingKeysException missing) {
-      return new Failure("not sent. " + of(missing.status()), missing);
+      return new Failure("not sent. " + Notices.of(missing.status()), missing);
     } else if (failure instanceof NoEncryptionException refused) {
       String advice =
           plain == null ? "" : ". With " + plain + " it is sent so that every node can read it.";
@@ -77,24 +56,11 @@ final class EncryptionFormat {
       remarks.add("It is not encrypted: every node can read it.");
     }
     if (!sent.excluded().isEmpty()) {
-      remarks.add(list("Without a key, and so unable to read it yet:  ", sent.excluded(), ""));
+      String users =
+          sent.excluded().stream().map(Address::toString).collect(Collectors.joining(", "));
+      remarks.add("Without a key, and so unable to read it yet:  " + users);
     }
     return remarks;
-  }
-
-  /** The warning to append to a message's line; empty if it is correctly encrypted. */
-  static String remark(ReadMessage read) {
-    Protection protection = read.protection();
-    if (protection instanceof Protection.Unreadable unreadable) {
-      return "[" + unreadable.reason() + "]";
-    }
-    return protection instanceof Protection.None ? " (not encrypted)" : "";
-  }
-
-  private static String list(String begin, Collection<Address> users, String end) {
-    return users.isEmpty()
-        ? ""
-        : users.stream().map(Address::toString).collect(Collectors.joining(", ", begin, end));
   }
 
   /** Adds the encryption state to a message's JSON. */

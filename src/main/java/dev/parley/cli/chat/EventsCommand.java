@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.BlockingEvents;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.LiveEvent.Interrupted;
 import dev.parley.client.chat.ChatEvent;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.BlockingEvents;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
@@ -31,7 +31,7 @@ final class EventsCommand extends Command implements Callable<Void> {
 
   @Override
   public Void call() throws InterruptedException {
-    try (BlockingClient link = chat.openWithEvents();
+    try (BlockingClient link = chat.openWithEventLoop();
         BlockingEvents events = link.events(after.get())) {
       while (true) {
         ChatEvent event = events.next();
@@ -40,7 +40,7 @@ final class EventsCommand extends Command implements Callable<Void> {
             // Going on with a broken disk would make a script miss all events.
             link.await(Future.failedFuture(failed.cause()));
           }
-          err().println(ChatArrivals.describe(failed));
+          err().println(describe(failed));
         } else if (event instanceof ChatEvent.Other it && it.event() instanceof Interrupted lost) {
           err().println(Printable.of(lost.reason()) + "; trying again");
         } else {
@@ -49,5 +49,11 @@ final class EventsCommand extends Command implements Callable<Void> {
         }
       }
     }
+  }
+
+  private static String describe(ChatEvent.Failed failed) {
+    String where = failed.chat() == null ? "" : " in the chat " + failed.chat();
+    String reason = Printable.of(String.valueOf(failed.cause().getMessage()));
+    return "An event" + where + " was skipped: " + reason;
   }
 }

@@ -1,13 +1,13 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.FetchText;
+import dev.parley.cli.chat.text.FetchText;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.Progress;
 import dev.parley.client.Recipient;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.FetchProgress;
 import dev.parley.node.FailureText;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
-import dev.parley.shell.Progress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -28,7 +28,7 @@ final class FetchCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       FetchProgress end = link.await(link.chat().fetchAll(progress(err())));
       if (chat.json()) {
         out().println(json(end).encode());

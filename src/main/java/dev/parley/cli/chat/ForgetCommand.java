@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 
@@ -23,7 +23,11 @@ final class ForgetCommand extends Command implements Callable<Void> {
 
   @Override
   public Void call() throws IOException {
-    chat.forget(with.get());
+    if (all.get()) {
+      chat.storage().forgetAll();
+    } else {
+      chat.storage().forget(with.get(), chat.key().address());
+    }
     return null;
   }
 }

@@ -1,8 +1,13 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.HistorySetting;
-import dev.parley.cli.chat.screen.NewKeyCommands;
+import dev.parley.cli.chat.text.HistorySetting;
+import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.GroupClient;
 import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
@@ -13,11 +18,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -182,10 +182,7 @@ final class GroupCommand extends Command {
         }
         for (Hash group : chosen) {
           link.await(changes.putInPlace(group, change));
-          out()
-              .println(
-                  chat.json() ? new JsonObject().put("chat_id", group.toHex()).encode() : group);
-          out().flush();
+          chat.print(new JsonObject().put("chat_id", group.toHex()), group);
         }
       }
     }
@@ -232,10 +229,7 @@ final class GroupCommand extends Command {
           return;
         }
         boolean isOn = link.await(link.chat().group(group.get())).hasHistory();
-        out()
-            .println(
-                chat.json() ? JsonObject.of("history", isOn).encode() : HistorySetting.state(isOn));
-        out().flush();
+        chat.print(JsonObject.of("history", isOn), HistorySetting.state(isOn));
       }
     }
   }
@@ -276,7 +270,6 @@ final class GroupCommand extends Command {
               .println(
                   HistorySetting.state(link.await(link.chat().group(group.get())).hasHistory()));
         }
-        out().flush();
       }
     }
   }
@@ -326,8 +319,7 @@ final class GroupCommand extends Command {
   }
 
   private void printChat(Receipt created) {
-    out().println(chat.json() ? ChatJson.receipt(created).encode() : created.chat());
-    out().flush();
+    chat.print(ChatJson.receipt(created), created.chat());
   }
 
   private static List<Member> members(BlockingClient link, Hash group) {

@@ -1,18 +1,18 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.client.history.Answer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class InboxCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       link.sync();
       ChatClient client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
@@ -73,7 +73,6 @@ final class InboxCommand extends Command implements Runnable {
         // The list may have shown new contacts.
         link.syncIfDue();
       }
-      out().flush();
     }
   }
 

@@ -1,14 +1,16 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.interactive.LineChat;
+import dev.parley.cli.chat.interactive.SlashCommand;
 import dev.parley.cli.chat.screen.ChatWindow;
-import dev.parley.cli.chat.screen.DeviceLines;
+import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.LineEditor;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.LineConsole;
-import dev.parley.shell.LineEditor;
+import dev.parley.client.store.ChatStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -54,9 +56,9 @@ final class InteractiveChat {
       }
     }
     try (BlockingClient link = BlockingClient.open(options, storage);
-        LineConsole screen = LineConsole.of(command, ChatSession.NAMES)) {
+        LineConsole screen = LineConsole.of(command, SlashCommand.NAMES)) {
       listDevice(link);
-      return new ChatSession(link, screen, !keepUnread.get()).call();
+      return new LineChat(screen, link.chat(), Path.of(""), !keepUnread.get()).run();
     }
   }
 }

@@ -1,20 +1,30 @@
 package dev.parley.cli.chat;
 
+import dev.parley.base.Malformed;
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.link.LinkFormat;
-import dev.parley.client.IdentityBlob;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.chat.Account;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
 import dev.parley.crypto.JoinLink;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
+import dev.parley.node.FailureText;
+import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** {@code parley chat join}: joins a group or a private network by a link. */
 final class JoinCommand extends Command implements Runnable {
@@ -23,13 +33,18 @@ final class JoinCommand extends Command implements Runnable {
   private final Argument<String> text =
       parameter("LINK", String.class, "The link, in quotes. `-` reads it from standard input.");
   private final Argument<String> name =
-      option("--name", "NAME", String.class, "What others see as your name.");
+      option(
+          "--name",
+          "NAME",
+          String.class,
+          "What others see as your name. In a terminal, you are asked if you have none.");
   private final Argument<Boolean> look = flag("--look", "Only show where the link leads.");
 
   JoinCommand(ChatCommand chat) {
     super(
         "Join a group or a private network by a link.",
-        "Without --node, it uses the node that the link names.");
+        "Without --node and PARLEY_NODE, it uses the node that the link names.",
+        "It writes the node into the key file, so that later commands need no --node.");
     this.chat = chat;
   }
 
@@ -43,32 +58,54 @@ final class JoinCommand extends Command implements Runnable {
     try (BlockingClient node =
         look.get() ? chat.openAnonymously(link.node()) : chat.open(link.node())) {
       if (look.get()) {
-        LinkPreview preview = node.await(node.chat().links().look(link));
+        LinkPreview preview = node.await(LinkClient.of(node.client()).look(link));
         print(preview, "This link leads to ");
         return;
       }
       LinkPreview joined = join(node, link);
       print(joined, "You joined ");
+      boolean isRemembered = remember(node);
       publishIdentity(node, joined);
       if (!chat.json()) {
-        advise(link, joined, node.client().urls().get(0));
+        advise(link, joined, url(node), isRemembered);
       }
     }
   }
 
   /** A user who repeats the command has used the link up, and must not go and ask for another. */
-  private static LinkPreview join(BlockingClient node, JoinLink link) {
+  private LinkPreview join(BlockingClient node, JoinLink link) {
     try {
       return node.await(node.chat().links().join(link));
     } catch (LinkRefusedException refused) {
       if (refused.reason() == Reason.USED_UP
           && link.form() != JoinLink.Form.GROUP
           && node.await(node.chat().network().find().map(Optional::isPresent).otherwise(false))) {
+        remember(node);
         throw new Failure(
             "This link has been used up, but you are in the network already.", refused);
       }
       throw refused;
     }
+  }
+
+  private static URI url(BlockingClient node) {
+    return URI.create(node.client().urls().get(0).toString().replaceFirst("/$", ""));
+  }
+
+  /** The link is used already, so a key file that cannot be written does not fail the command. */
+  private boolean remember(BlockingClient node) {
+    Account account = chat.keyFile().account();
+    URI url = url(node);
+    Optional<URI> replaced = account.node().filter(before -> !before.equals(url));
+    try {
+      account.rememberNode(url);
+    } catch (IOException e) {
+      err().println("The key file could not remember the node: " + FailureText.of(e));
+      return false;
+    }
+    replaced.ifPresent(
+        before -> err().println("Your commands now use " + url + " instead of " + before + '.'));
+    return true;
   }
 
   private void print(LinkPreview preview, String start) {
@@ -84,7 +121,6 @@ final class JoinCommand extends Command implements Runnable {
         out().println("The link is from " + Printable.of(preview.inviter().toString()) + '.');
       }
     }
-    out().flush();
   }
 
   /** Until then nobody can encrypt for the user. A network may have purged the old identity. */
@@ -93,17 +129,52 @@ final class JoinCommand extends Command implements Runnable {
     KeyStatus status = node.await(joined.network() == null ? keys.check() : keys.restore());
     if (name.get() != null) {
       node.await(node.encrypted().setName(name.get()));
+    } else if (terminal().isAttended() && !chat.json() && !hasName(node)) {
+      askForName(node);
     }
     if (!(status instanceof KeyStatus.Ready)) {
-      err().println(EncryptionFormat.of(status));
+      err().println(Notices.of(status));
     }
   }
 
-  private void advise(JoinLink link, LinkPreview joined, URI node) {
-    String command = "parley chat --node " + node.toString().replaceFirst("/$", "");
+  private static boolean hasName(BlockingClient node) {
+    return !node.await(node.encrypted().names(List.of(node.client().address()))).isEmpty();
+  }
+
+  /** Asks until the name is valid. An empty answer sets none. */
+  private void askForName(BlockingClient node) {
+    while (true) {
+      err().print("Your name, as others see it: ");
+      err().flush();
+      String answer = terminal().readLine();
+      if (answer == null || answer.isBlank()) {
+        return;
+      }
+      try {
+        IdentityBlob.EMPTY.withName(answer.strip());
+      } catch (Malformed e) {
+        err().println(e.getMessage());
+        continue;
+      }
+      node.await(node.encrypted().setName(answer.strip()));
+      return;
+    }
+  }
+
+  private void advise(JoinLink link, LinkPreview joined, URI node, boolean isRemembered) {
+    List<String> words = new ArrayList<>(List.of("parley", "chat"));
+    words.addAll(chat.keyFile().options());
+    if (!DefaultNode.inEnvironment(this).map(node::equals).orElse(isRemembered)) {
+      words.addAll(List.of("--node", node.toString()));
+    }
+    String command = words.stream().map(JoinCommand::forShell).collect(Collectors.joining(" "));
     err().println("To chat: " + command);
     LinkFormat.chat(link, joined)
         .ifPresent(
             to -> err().println("To write from a script: " + command + " send " + to + " TEXT"));
+  }
+
+  private static String forShell(String word) {
+    return word.matches("[\\w./:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

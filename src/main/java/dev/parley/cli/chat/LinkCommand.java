@@ -2,12 +2,12 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.link.LinkActions;
 import dev.parley.cli.link.LinkLimits;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 
 /** {@code parley chat group link}: makes, lists and revokes the links of a group. */
 final class LinkCommand extends Command implements Runnable {

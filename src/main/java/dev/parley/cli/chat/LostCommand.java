@@ -2,17 +2,17 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.key.NextKeyFile;
 import dev.parley.cli.key.UserKeyFile;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.chat.LockedOut;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 
@@ -51,11 +51,10 @@ final class LostCommand extends Command implements Callable<Void> {
   }
 
   private void lockOut(NextKeyFile next, JoinLink by) throws IOException {
-    try (BlockingClient old =
-        by == null ? chat.openWithHistory() : chat.openWithHistory(by.node())) {
-      SigningKey key = next.exists() ? resume(next) : begin(next, old, by);
-      UserKeyFile file = next.keyFile();
-      ChatStorage storage = file.storage(key).withHistory(file.history(key));
+    try (BlockingClient old = by == null ? chat.open() : chat.open(by.node())) {
+      UserKeyFile file = next.exists() ? resume(next) : begin(next, old, by);
+      SigningKey key = file.account().key();
+      ChatStorage storage = file.account().storage();
       KeyChangeClient changes = old.chat().keyChanges();
       LockedOut left =
           old.await(by == null ? changes.lockOut(key, storage) : changes.lockOut(key, storage, by));
@@ -65,13 +64,12 @@ final class LostCommand extends Command implements Callable<Void> {
     }
   }
 
-  private SigningKey resume(NextKeyFile next) {
+  private UserKeyFile resume(NextKeyFile next) {
     err().println("Going on with the new key whose words you were shown.");
-    err().flush();
-    return next.keyFile().unlock();
+    return next.keyFile();
   }
 
-  private SigningKey begin(NextKeyFile next, BlockingClient old, JoinLink by) throws IOException {
+  private UserKeyFile begin(NextKeyFile next, BlockingClient old, JoinLink by) throws IOException {
     if (by != null) {
       old.await(old.chat().links().look(by));
     } else if (!old.isPrivate()) {
@@ -87,11 +85,9 @@ final class LostCommand extends Command implements Callable<Void> {
         words -> {
           out().println(words.key(0).address());
           out().println(words.words());
-          out().flush();
           err()
               .println(
                   "Write these new words down and keep them secret: they are never shown again.");
-          err().flush();
         });
   }
 

@@ -1,16 +1,15 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.TypedText;
-import dev.parley.client.Markup;
+import dev.parley.cli.chat.text.TypedText;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Markup;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** Finds the formatting and the mentions in a text, unless the user passes {@code --literal}. */
 final class MarkupOption {
@@ -30,12 +29,11 @@ final class MarkupOption {
             "Use it for logs, and for what somebody else wrote.");
   }
 
-  Markup of(BlockingClient link, Recipient chat, String text) {
-    return literal.get() ? Markup.NONE : find(link, chat, text, command.err()::println);
-  }
-
   /** Asks the node for the members and their names only if the text may mention somebody. */
-  static Markup find(BlockingClient link, Recipient chat, String text, Consumer<String> warn) {
+  Markup of(BlockingClient link, Recipient chat, String text) {
+    if (literal.get()) {
+      return Markup.NONE;
+    }
     Map<Address, Role> members = TypedText.mayMention(text) ? members(link, chat) : Map.of();
     Map<Address, String> names =
         members.isEmpty()
@@ -43,7 +41,7 @@ final class MarkupOption {
             : link.await(
                 link.chat().names(members.keySet().stream().limit(NAMED_MEMBERS).toList()));
     TypedText typed = TypedText.of(text, link.chat().address(), members, names::get);
-    typed.warnings().forEach(warning -> warn.accept(Printable.of(warning)));
+    typed.warnings().forEach(warning -> command.err().println(Printable.of(warning)));
     return typed.markup();
   }
 

@@ -1,13 +1,13 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.Sent;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 import io.vertx.core.Future;
 
 /** A command that acts on messages of a chat, which the user names by their ids. */
@@ -33,10 +33,9 @@ abstract class MessageCommand extends Command implements Runnable {
     return new MessageLookup(link, in.get()).wholeId(id);
   }
 
-  /** It opens the history, so that a deleted text is erased there too. */
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       print(link.await(send(link)));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);

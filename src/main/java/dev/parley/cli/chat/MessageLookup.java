@@ -1,16 +1,15 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileException;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,8 @@ record MessageLookup(BlockingClient link, Recipient with) {
   private static final int SHOWN_DIGITS = 8;
 
   /** The prefix of a message's id, which users type to select it. */
-  static String id(ChatMessage message) {
-    return message.id().toHex().substring(0, SHOWN_DIGITS);
+  static String id(Hash message) {
+    return message.toHex().substring(0, SHOWN_DIGITS);
   }
 
   /**
@@ -35,14 +34,6 @@ record MessageLookup(BlockingClient link, Recipient with) {
    */
   ChatMessage file(String id) {
     return find("file", id, message -> !message.files().isEmpty());
-  }
-
-  /** The user's latest text or file that is not deleted. */
-  ChatMessage lastOwn() {
-    return find(
-        "message of yours",
-        "",
-        one -> one.own() && one.content() instanceof Content.Text && one.deletedBy() == null);
   }
 
   /** The whole id of a message. One that is whole already costs no request. */

@@ -1,11 +1,11 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -38,8 +38,7 @@ final class NameCommand extends Command implements Runnable {
         throw new Failure(user + " has no name");
       }
       String printable = Printable.of(found);
-      out().println(chat.json() ? Printable.json(new JsonObject().put("name", found)) : printable);
-      out().flush();
+      chat.print(new JsonObject().put("name", found), printable);
     }
   }
 }

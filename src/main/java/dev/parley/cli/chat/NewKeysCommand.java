@@ -1,14 +1,14 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.NewKeyCommands;
+import dev.parley.cli.chat.text.NewKeyCommands;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,6 @@ final class NewKeysCommand extends Command implements Runnable {
                             : " You accepted it."))
             .forEach(out()::println);
       }
-      out().flush();
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 
 /** {@code parley chat nickname}: gives somebody a name that only the user sees. */
 final class NicknameCommand extends Command implements Runnable {

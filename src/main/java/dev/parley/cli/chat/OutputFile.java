@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

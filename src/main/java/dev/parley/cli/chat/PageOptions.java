@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.MessageFilter;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 
 /** The options that select a page of a list. */
 final class PageOptions {

@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.media.ProfilePicture;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

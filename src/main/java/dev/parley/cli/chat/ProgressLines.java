@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Attachment;
+import dev.parley.cli.shell.Progress;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileProgress;
-import dev.parley.shell.Progress;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -12,16 +12,8 @@ final class ProgressLines {
 
   private final Progress progress;
 
-  ProgressLines(Consumer<String> lines) {
-    this(new Progress(lines));
-  }
-
-  private ProgressLines(Progress progress) {
-    this.progress = progress;
-  }
-
-  static ProgressLines to(PrintWriter err) {
-    return new ProgressLines(new Progress(err));
+  ProgressLines(PrintWriter err) {
+    this.progress = new Progress(err);
   }
 
   Consumer<FileProgress> of(Attachment file) {

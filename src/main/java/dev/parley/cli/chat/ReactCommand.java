@@ -1,9 +1,9 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.EmojiNames;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
+import dev.parley.cli.chat.text.EmojiNames;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Sent;
 import io.vertx.core.Future;
 
 /** {@code parley chat react}: reacts to a message, or takes the reaction back. */

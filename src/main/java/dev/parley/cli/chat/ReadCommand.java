@@ -1,15 +1,16 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.text.Notices;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
-import dev.parley.client.history.Answer;
 import dev.parley.protocol.ReadPosition;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 
 /** {@code parley chat read}: prints a page of messages. */
 final class ReadCommand extends Command implements Runnable {
@@ -32,7 +33,7 @@ final class ReadCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       link.sync();
       Answer<ChatPage> answer = link.await(link.chat().messages(with.get(), paging.messages()));
       chat.explain(answer);
@@ -55,7 +56,6 @@ final class ReadCommand extends Command implements Runnable {
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
-      out().flush();
     }
   }
 
@@ -63,7 +63,7 @@ final class ReadCommand extends Command implements Runnable {
   private void explainOwnKeys(BlockingClient link, ChatPage page) {
     if (page.all().stream().anyMatch(one -> one.protection() instanceof Protection.Unreadable)
         && link.await(link.encrypted().keys().status()) instanceof KeyStatus.Elsewhere status) {
-      err().println(EncryptionFormat.of(status));
+      err().println(Notices.of(status));
     }
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import io.vertx.core.json.JsonObject;
 
 /** {@code parley chat receipts}: shows or sets whether others learn what the user has read. */
@@ -28,8 +28,7 @@ final class ReceiptsCommand extends Command implements Runnable {
       link.sync();
       boolean isOn = link.settings().readReceipts();
       String word = isOn ? "on" : "off";
-      out().println(chat.json() ? JsonObject.of("read_receipts", isOn).encode() : word);
-      out().flush();
+      chat.print(JsonObject.of("read_receipts", isOn), word);
     }
   }
 }

@@ -1,10 +1,11 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.e2ee.SafetyNumber;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,9 +45,8 @@ final class SafetyCommand extends Command implements Runnable {
         out().println(json.encode());
       } else {
         out().println(number);
-        since.ifPresent(time -> err().println("You verified it on " + ChatFormat.date(time) + '.'));
+        since.ifPresent(time -> err().println("You verified it on " + TimeText.date(time) + '.'));
       }
-      out().flush();
     }
   }
 }

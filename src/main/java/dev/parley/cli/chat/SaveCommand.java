@@ -1,12 +1,11 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Attachment;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
+import dev.parley.client.content.Attachment;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -35,13 +34,13 @@ final class SaveCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.openForFiles()) {
+    try (BlockingClient link = chat.openWithEventLoop()) {
       MessageLookup lookup = new MessageLookup(link, with.get());
       ChatMessage found = lookup.file(Objects.requireNonNullElse(id.get(), ""));
       lookup.save(
           found,
           directory.get(),
-          ProgressLines.to(err()),
+          new ProgressLines(err()),
           (file, path) -> print(found, file, path));
     }
   }
@@ -52,7 +51,6 @@ final class SaveCommand extends Command implements Runnable {
             .put("msg_id", message.id().toHex())
             .put("saved", saved.toString())
             .put("size", file.size());
-    out().println(chat.json() ? Printable.json(json) : saved.toString());
-    out().flush();
+    chat.print(json, saved.toString());
   }
 }

@@ -1,23 +1,23 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.CheckedSearch;
-import dev.parley.cli.chat.screen.FetchText;
 import dev.parley.cli.chat.screen.SearchQuery;
+import dev.parley.cli.chat.text.FetchText;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Role;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class SearchCommand extends Command implements Runnable {
     if (words.get().isEmpty() && from.get() == null && in.get() == null) {
       throw wrongUsage("Missing required parameter: 'WORD'");
     }
-    try (BlockingClient link = chat.openWithHistory()) {
+    try (BlockingClient link = chat.open()) {
       CheckedSearch search = new CheckedSearch(link.chat());
       ChatPage page =
           link.await(
@@ -75,7 +75,7 @@ final class SearchCommand extends Command implements Runnable {
             .println(
                 chat.json() ? Printable.json(ChatJson.message(found)) : format.found(found, names));
       }
-      FetchText.notSearched(chat.storageWithHistory().history().fetched(), Instant.now())
+      FetchText.notSearched(link.await(link.chat().fetched()), Instant.now())
           .forEach(err()::println);
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + page.next());

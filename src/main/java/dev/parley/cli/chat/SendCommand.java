@@ -1,19 +1,19 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Attachment;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class SendCommand extends Command implements Callable<Void> {
     }
     String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
     List<FileUpload> uploads = uploads();
-    try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openForFiles()) {
+    try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openWithEventLoop()) {
       // The dialog's timer may be known only to the other devices.
       link.syncIfDue();
       Hash replyTo =
@@ -76,7 +76,7 @@ final class SendCommand extends Command implements Callable<Void> {
       Outgoing message =
           new Outgoing(words, replyTo, uploads, concern())
               .withMarkup(markup.of(link, to.get(), words));
-      EncryptedClient.Sent sent =
+      Sent sent =
           link.await(link.chat().send(to.get(), plain.get() ? message.unencrypted() : message));
       chat.print(sent);
       new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
@@ -97,7 +97,7 @@ final class SendCommand extends Command implements Callable<Void> {
   }
 
   private List<FileUpload> uploads() {
-    ProgressLines progress = ProgressLines.to(err());
+    ProgressLines progress = new ProgressLines(err());
     List<FileUpload> uploads = new ArrayList<>();
     for (Path path : files.get()) {
       try {

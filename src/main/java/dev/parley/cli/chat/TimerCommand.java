@@ -1,12 +1,12 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.TimerText;
+import dev.parley.cli.chat.text.TimerText;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
@@ -37,8 +37,7 @@ final class TimerCommand extends Command implements Runnable {
       }
       Duration timer = link.await(link.chat().timer(with.get()));
       JsonObject json = JsonObject.of("seconds", timer.toSeconds());
-      out().println(chat.json() ? json.encode() : TimerText.state(timer));
-      out().flush();
+      chat.print(json, TimerText.state(timer));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);
     }

@@ -1,9 +1,9 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.shell.BlockingClient;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

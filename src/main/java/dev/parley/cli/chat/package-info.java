@@ -1,2 +1,2 @@
-/** The commands for chatting, and the interactive line mode. */
+/** The commands for chatting. */
 package dev.parley.cli.chat;

@@ -1,12 +1,12 @@
 package dev.parley.cli.direct;
 
-import dev.parley.direct.DirectEnd;
-import dev.parley.direct.DirectEvent;
-import dev.parley.direct.DirectSession;
-import dev.parley.shell.Failure;
-import dev.parley.shell.LineConsole;
-import dev.parley.shell.LineConsole.Input;
-import dev.parley.shell.ShutdownHook;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.LineConsole.Input;
+import dev.parley.cli.shell.ShutdownHook;
+import dev.parley.neighbours.direct.DirectEnd;
+import dev.parley.neighbours.direct.DirectEvent;
+import dev.parley.neighbours.direct.DirectSession;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;

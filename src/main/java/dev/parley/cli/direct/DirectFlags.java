@@ -1,11 +1,11 @@
 package dev.parley.cli.direct;
 
 import dev.parley.cli.key.UserKeyFile;
-import dev.parley.direct.DirectOptions;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.neighbours.direct.DirectOptions;
 import dev.parley.node.HostPort;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.LineConsole;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -88,7 +88,7 @@ final class DirectFlags {
   DirectOptions options() {
     DirectOptions options = DirectOptions.DEFAULT;
     if (key.get() != null) {
-      options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).unlock());
+      options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).account().key());
     }
     long largest = size(maxFile.get());
     return largest == 0 ? options : options.withDownloads(downloads.get(), largest);

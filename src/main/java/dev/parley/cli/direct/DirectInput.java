@@ -1,11 +1,11 @@
 package dev.parley.cli.direct;
 
-import dev.parley.direct.DirectSession;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.cli.shell.Printable;
+import dev.parley.neighbours.direct.DirectSession;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Failure;
-import dev.parley.shell.LineConsole;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

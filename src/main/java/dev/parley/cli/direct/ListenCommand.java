@@ -1,12 +1,12 @@
 package dev.parley.cli.direct;
 
-import dev.parley.direct.DirectOptions;
-import dev.parley.direct.DirectServer;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Await;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
+import dev.parley.neighbours.direct.DirectOptions;
+import dev.parley.neighbours.direct.DirectServer;
 import dev.parley.node.HostPort;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Await;
-import dev.parley.shell.Command;
-import dev.parley.shell.LineConsole;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 

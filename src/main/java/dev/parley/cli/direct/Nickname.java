@@ -1,6 +1,6 @@
 package dev.parley.cli.direct;
 
-import dev.parley.shell.Printable;
+import dev.parley.cli.shell.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

@@ -1,18 +1,15 @@
 package dev.parley.cli.key;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.StandardOutput;
 import dev.parley.client.e2ee.OwnKeys;
-import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.StandardOutput;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -52,7 +49,7 @@ public final class KeyCommand extends Command {
       Mnemonic mnemonic = Mnemonic.random(12, new SecureRandom());
       SigningKey key = mnemonic.key(0);
       keyFile.create(key, cost(light.get()));
-      OwnKeys.create(keyFile.deviceStore(key), mnemonic);
+      OwnKeys.create(keyFile.account().storage().keys(), mnemonic);
       try {
         out().println(key.address());
         out().println(mnemonic.words());
@@ -77,7 +74,7 @@ public final class KeyCommand extends Command {
 
     @Override
     public void run() {
-      out().println(address().orElseGet(() -> keyFile.unlock().address()));
+      out().println(address().orElseGet(() -> keyFile.account().key().address()));
       out().flush();
     }
   }
@@ -110,7 +107,7 @@ public final class KeyCommand extends Command {
       keyFile.create(key, cost(light.get()));
       // A wallet's further accounts must not share a secret, and its 24 words fit no other client.
       if (words != null && index.get() == 0 && words.words().split(" ").length == 12) {
-        OwnKeys.recover(keyFile.deviceStore(key), words);
+        OwnKeys.recover(keyFile.account().storage().keys(), words);
       }
       out().println(key.address());
       out().flush();
@@ -125,8 +122,7 @@ public final class KeyCommand extends Command {
     Export() {
       super(
           "Print the encrypted key file, or the private key.",
-          "The file also has the secret for encrypted messages. So with a copy of it, another device",
-          "reads what this one can.");
+          "The file is the whole account: with a copy of it, another device reads and sends.");
     }
 
     @Override
@@ -134,7 +130,7 @@ public final class KeyCommand extends Command {
       out()
           .println(
               privateKey.get()
-                  ? HexFormat.of().formatHex(keyFile.unlockWithPassphrase().privateKey())
+                  ? HexFormat.of().formatHex(keyFile.openWithPassphrase().key().privateKey())
                   : copy());
       out().flush();
     }
@@ -157,14 +153,9 @@ public final class KeyCommand extends Command {
   }
 
   private String copy() {
-    if (!keyFile.hasDeviceStore()) {
-      return new String(keyFile.content(), StandardCharsets.UTF_8).strip();
-    }
-    SigningKey key = keyFile.unlock();
-    JsonObject json = keyFile.json();
-    SecretCopy.of(keyFile.deviceStore(key), key, new SecureRandom())
-        .ifPresent(copy -> json.put(SecretCopy.MEMBER, copy));
-    return new JacksonCodec().toString(json);
+    // An earlier version kept the secret only beside the file. This writes it into the file.
+    keyFile.account().storage();
+    return new String(keyFile.content(), StandardCharsets.UTF_8).strip();
   }
 
   private static Wallet.Cost cost(boolean light) {

@@ -2,11 +2,13 @@ package dev.parley.cli.key;
 
 import dev.parley.base.SecretFile;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.protocol.Address;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -51,7 +54,7 @@ public final class NextKeyFile {
    *
    * @param light whether the passphrase is checked with less memory and CPU
    */
-  public SigningKey create(boolean light, Consumer<Mnemonic> show) throws IOException {
+  public UserKeyFile create(boolean light, Consumer<Mnemonic> show) throws IOException {
     Path draft = sibling(".next.tmp");
     delete(draft);
     Files.createDirectories(draft);
@@ -59,10 +62,15 @@ public final class NextKeyFile {
     SigningKey key = words.key(0);
     UserKeyFile made = present.at(draft.resolve(file.getFileName()));
     made.create(key, light ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
-    OwnKeys.create(made.deviceStore(key), words);
+    OwnKeys.create(made.account().storage().keys(), words);
+    Optional<URI> node = present.account().node();
+    if (node.isPresent()) {
+      made.account().rememberNode(node.get());
+    }
+    made.account().storage().release();
     show.accept(words);
     Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
-    return key;
+    return keyFile().unlockedWith(key);
   }
 
   /** Notes that the lock-out is done, and only {@link #moveInPlace} is left. */
@@ -76,7 +84,7 @@ public final class NextKeyFile {
   }
 
   /**
-   * Moves the old key's files into a directory of their own, and the new ones into their place. The
+   * Moves the old key file into a directory of their own, and the new ones into their place. The
    * key file goes last each time, so it tells how far a crashed run has come.
    */
   public void moveInPlace() throws IOException {
@@ -95,27 +103,13 @@ public final class NextKeyFile {
     delete(directory);
   }
 
-  /** The old key stays, since it may be in use elsewhere. Its history has been copied. */
+  /** The old key stays, since it may be in use elsewhere. Its messages have been copied. */
   private void retire(Path into) throws IOException {
     Files.createDirectories(into);
-    delete(sibling(".history"));
-    // In this order a store goes before the lock file by which it is known.
-    for (Path one : list(file.getParent()).stream().sorted().toList()) {
-      if (isBeside(one) && isOwn(one.getFileName())) {
-        delete(into.resolve(one.getFileName()));
-        Files.move(one, into.resolve(one.getFileName()));
-      }
+    for (Path one : ChatStorage.filesBeside(file)) {
+      Files.deleteIfExists(one);
     }
     Files.move(file, into.resolve(file.getFileName()));
-  }
-
-  /** Whether a file is one of the device's stores, and not one of the user's, such as a backup. */
-  private boolean isOwn(Path name) {
-    String store = name.toString().replaceFirst("\\.lock$", "");
-    return Files.exists(directory.resolve(name))
-        || Files.exists(file.resolveSibling(store + ".lock"))
-        || store.equals(file.getFileName() + ".groups")
-        || store.equals(file.getFileName() + ".e2ee.d");
   }
 
   private boolean isBeside(Path one) {

@@ -1,10 +1,11 @@
 package dev.parley.cli.key;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Terminal;
+import dev.parley.client.chat.Account;
 import dev.parley.node.FailureText;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,6 @@ import java.util.function.Supplier;
  */
 public final class Passphrase {
 
-  static final String VARIABLE = "PARLEY_PASSPHRASE";
-
   private static final int MAX_BYTES = 4_096;
 
   private final Terminal terminal;
@@ -31,7 +30,7 @@ public final class Passphrase {
   private final String variable;
 
   Passphrase(Terminal terminal, Optional<Path> file) {
-    this(terminal, file, "passphrase", "--passphrase-file", VARIABLE);
+    this(terminal, file, "passphrase", "--passphrase-file", Account.PASSPHRASE_VARIABLE);
   }
 
   /** Adds the option for the passphrase of an archive to a command. */

@@ -1,8 +1,8 @@
 package dev.parley.cli.key;
 
+import dev.parley.cli.shell.Terminal;
 import dev.parley.crypto.Keccak256;
 import dev.parley.crypto.SigningKey;
-import dev.parley.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

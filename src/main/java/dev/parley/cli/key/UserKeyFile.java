@@ -1,17 +1,15 @@
 package dev.parley.cli.key;
 
-import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedFile;
-import dev.parley.client.e2ee.SecretCopy;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.NativeLibraries;
+import dev.parley.cli.shell.Terminal;
+import dev.parley.client.chat.Account;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.node.FailureText;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Terminal;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
@@ -24,12 +22,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The options for the key file and its passphrase. */
 public final class UserKeyFile {
 
+  private static final String VARIABLE = "PARLEY_KEY";
   private static final int MAX_BYTES = 16 * 1024;
 
   private final Command command;
@@ -37,13 +39,18 @@ public final class UserKeyFile {
   private final Argument<Path> passphraseFile;
   private final Supplier<String> keep;
 
+  /** Null until the file is opened. */
+  private Account account;
+
   public UserKeyFile(Command command) {
     this.command = command;
     file =
         command
             .option(
-                "--key", "FILE", Path.class, "The key file, by default ~/.config/parley/key.json.")
-            .byDefault("${sys:user.home}/.config/parley/key.json")
+                "--key",
+                "FILE",
+                Path.class,
+                "The key file, by default PARLEY_KEY or ~/.config/parley/key.json.")
             .inherited();
     passphraseFile =
         command
@@ -66,7 +73,7 @@ public final class UserKeyFile {
   }
 
   /** A key file that other options of the command name. */
-  public UserKeyFile(Command command, Argument<Path> file, Argument<Path> passphraseFile) {
+  public UserKeyFile(Command command, Supplier<Path> file, Argument<Path> passphraseFile) {
     this.command = command;
     this.file = file;
     this.passphraseFile = passphraseFile;
@@ -85,65 +92,66 @@ public final class UserKeyFile {
     return new UserKeyFile(this, other);
   }
 
-  public Path path() {
-    return file.get();
+  /** The key file that the environment names. */
+  public static Optional<Path> inEnvironment(Terminal terminal) {
+    return terminal.environment(VARIABLE).filter(name -> !name.isEmpty()).map(Path::of);
   }
 
-  /** The key, from the cache of unlocked keys or else with its passphrase. */
-  public SigningKey unlock() {
+  public Path path() {
+    return Optional.ofNullable(file.get())
+        .or(() -> inEnvironment(command.terminal()))
+        .orElseGet(() -> Path.of(System.getProperty("user.home"), ".config/parley/key.json"));
+  }
+
+  /** The options that another command needs to open the same file. */
+  public List<String> options() {
+    List<String> words = new ArrayList<>();
+    if (file.get() != null) {
+      words.addAll(List.of("--key", file.get().toString()));
+    }
+    if (passphraseFile.get() != null) {
+      words.addAll(List.of("--passphrase-file", passphraseFile.get().toString()));
+    }
+    return words;
+  }
+
+  /** Opens the file once, with the cache of unlocked keys or else with its passphrase. */
+  public Account account() {
+    if (account == null) {
+      account = open(this::unlock);
+    }
+    return account;
+  }
+
+  /** Opens the file with its passphrase, bypassing the cache. */
+  Account openWithPassphrase() {
+    return open(this::decrypt);
+  }
+
+  private Account open(Function<byte[], SigningKey> decrypt) {
+    NativeLibraries.prepareSqlite();
+    try {
+      return Account.unlock(path(), decrypt);
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private SigningKey unlock(byte[] wallet) {
     Duration keeping = keeping();
     Optional<UnlockedKeys> kept =
         keeping.isZero() ? Optional.empty() : UnlockedKeys.of(command.terminal());
-    byte[] content = content();
-    return kept.flatMap(keys -> keys.find(content))
+    return kept.flatMap(keys -> keys.find(wallet))
         .orElseGet(
             () -> {
-              SigningKey key = unlockWithPassphrase();
-              kept.ifPresent(keys -> keys.keep(content, key, keeping));
+              SigningKey key = decrypt(wallet);
+              kept.ifPresent(keys -> keys.keep(wallet, key, keeping));
               return key;
             });
   }
 
-  /** Unlocks the key with its passphrase, bypassing the cache. */
-  SigningKey unlockWithPassphrase() {
-    return Wallet.decrypt(content(), passphrase().existing());
-  }
-
-  /**
-   * The store for end-to-end encryption: the user's secrets and the keys of others. It is a file
-   * next to the key file, encrypted with the key.
-   */
-  public DeviceStore deviceStore(SigningKey key) {
-    DeviceStore store = new EncryptedFile(devicePath(), key);
-    if (!Files.exists(devicePath())) {
-      JsonObject copy = json().getJsonObject(SecretCopy.MEMBER);
-      if (copy != null) {
-        SecretCopy.restore(copy, key, store);
-      }
-    }
-    return store;
-  }
-
-  /** Whether this device has ever sent or read encrypted messages. */
-  boolean hasDeviceStore() {
-    return Files.exists(devicePath());
-  }
-
-  /** The local history, in encrypted files next to the key file. */
-  public LocalHistory history(SigningKey key) {
-    return LocalHistory.in(path().resolveSibling(path().getFileName() + ".history"), key);
-  }
-
-  /**
-   * The secrets, the cached groups and the shared settings, in encrypted files next to the key
-   * file.
-   */
-  public ChatStorage storage(SigningKey key) {
-    return ChatStorage.beside(path(), key).withKeys(deviceStore(key));
-  }
-
-  private Path devicePath() {
-    return path().resolveSibling(path().getFileName() + ".e2ee");
+  private SigningKey decrypt(byte[] wallet) {
+    return Wallet.decrypt(wallet, passphrase().existing());
   }
 
   private Duration keeping() {
@@ -159,8 +167,12 @@ public final class UserKeyFile {
 
   /** Creates the key file with a new passphrase. Never replaces an existing file. */
   public void create(SigningKey key, Wallet.Cost cost) {
-    // Fails early if the device file of another key is still there: it could not be decrypted.
-    new EncryptedFile(devicePath(), key).read();
+    if (ChatStorage.filesBeside(path()).stream().anyMatch(Files::exists)) {
+      // Fails early if they belong to another key.
+      ChatStorage left = ChatStorage.beside(path(), key, keys -> keys);
+      left.keys().read();
+      left.release();
+    }
     try {
       Wallet.create(path(), key, passphrase().chosen(), cost, new SecureRandom());
     } catch (FileAlreadyExistsException e) {
@@ -168,14 +180,23 @@ public final class UserKeyFile {
     } catch (IOException e) {
       throw new Failure("cannot write the key file " + path() + ": " + FailureText.of(e), e);
     }
+    unlockedWith(key);
+  }
+
+  /** Opens the file with the key that was just written into it. */
+  UserKeyFile unlockedWith(SigningKey key) {
+    account = open(wallet -> key);
+    return this;
   }
 
   /** Deletes the file that {@link #create} has just created. */
   void delete() {
     try {
+      account().storage().release();
       Files.deleteIfExists(path());
-      Files.deleteIfExists(devicePath());
-      Files.deleteIfExists(path().resolveSibling(devicePath().getFileName() + ".lock"));
+      for (Path one : ChatStorage.filesBeside(path())) {
+        Files.deleteIfExists(one);
+      }
     } catch (IOException e) {
       throw new Failure("cannot delete the key file " + path() + ": " + FailureText.of(e), e);
     }
@@ -192,8 +213,6 @@ public final class UserKeyFile {
   byte[] content() {
     try (InputStream in = Files.newInputStream(path())) {
       return in.readNBytes(MAX_BYTES);
-    } catch (NoSuchFileException e) {
-      throw missing();
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -216,15 +235,14 @@ public final class UserKeyFile {
     return new Passphrase(terminal, Optional.ofNullable(passphraseFile.get()));
   }
 
-  private Failure missing() {
-    return new Failure("there is no key file " + path() + "; create one with `parley key new`");
-  }
-
   private Failure taken() {
     return new Failure("the key file " + path() + " exists already and is not overwritten");
   }
 
   private Failure unreadable(IOException cause) {
+    if (cause instanceof NoSuchFileException) {
+      return new Failure("there is no key file " + path() + "; create one with `parley key new`");
+    }
     return new Failure("cannot read the key file " + path() + ": " + FailureText.of(cause), cause);
   }
 }

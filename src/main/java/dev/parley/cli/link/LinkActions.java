@@ -1,5 +1,9 @@
 package dev.parley.cli.link;
 
+import dev.parley.cli.shell.Await;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.network.Link;
@@ -9,10 +13,6 @@ import dev.parley.client.network.NewLink;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Await;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

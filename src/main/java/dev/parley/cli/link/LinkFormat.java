@@ -1,5 +1,7 @@
 package dev.parley.cli.link;
 
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Recipient;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkPreview;
@@ -7,8 +9,6 @@ import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.client.network.NewLink;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

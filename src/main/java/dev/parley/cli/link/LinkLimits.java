@@ -2,9 +2,9 @@ package dev.parley.cli.link;
 
 import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 import java.time.Duration;
 
 /** The options {@code --uses} and {@code --expires}. */

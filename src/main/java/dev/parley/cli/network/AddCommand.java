@@ -1,11 +1,11 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Role;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.network.OwnGroups;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

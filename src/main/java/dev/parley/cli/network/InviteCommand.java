@@ -2,11 +2,11 @@ package dev.parley.cli.network;
 
 import dev.parley.cli.link.LinkLimits;
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NewLink;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 
 /** {@code parley network invite}: makes a link for people or for a node. */
 final class InviteCommand extends Command implements Runnable {

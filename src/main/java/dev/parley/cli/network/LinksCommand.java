@@ -1,6 +1,6 @@
 package dev.parley.cli.network;
 
-import dev.parley.shell.Command;
+import dev.parley.cli.shell.Command;
 
 /** {@code parley network links}: lists the links into the network. */
 final class LinksCommand extends Command implements Runnable {

@@ -1,10 +1,10 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.network.Colleague;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 

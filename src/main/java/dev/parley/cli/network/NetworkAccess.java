@@ -1,26 +1,28 @@
 package dev.parley.cli.network;
 
+import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.chat.Account;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.FailureText;
 import dev.parley.node.UrlFile;
 import dev.parley.node.network.RootKeyFile;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The options that select the node to ask, and the key that signs. */
 final class NetworkAccess {
-
-  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
 
   private final Command command;
   private final Argument<URI> node;
@@ -37,12 +39,18 @@ final class NetworkAccess {
                 "--node",
                 "URL",
                 URI.class,
-                "The node (default: the one of the data directory, or else " + DEFAULT_NODE + ").")
+                "The node (default: that of --data, PARLEY_NODE, that of the key file or of ./data, or else "
+                    + DefaultNode.LOCAL
+                    + ").")
             .inherited();
     data = path("--data", "DIR", DataDirectory.HELP + " Its root.key signs.");
     rootKey =
         path("--root-key", "FILE", "The root key, if you have moved it out of the data directory.");
-    key = path("--key", "FILE", "Your own key file, to sign with in place of the root key.");
+    key =
+        path(
+            "--key",
+            "FILE",
+            "Your own key file, to sign with in place of the root key (default: PARLEY_KEY).");
     passphraseFile =
         path("--passphrase-file", "FILE", "A file whose first line is the passphrase of --key.");
   }
@@ -55,23 +63,29 @@ final class NetworkAccess {
     if (key.get() != null && rootKey.get() != null) {
       throw command.wrongUsage("give either --key or --root-key");
     }
-    if (key.get() == null) {
-      return BlockingClient.blocking(options(root()));
+    if (userKey() == null) {
+      return BlockingClient.blocking(options(root(), Optional::empty));
     }
-    UserKeyFile file = new UserKeyFile(command, key, passphraseFile);
-    SigningKey user = file.unlock();
+    Account user = new UserKeyFile(command, this::userKey, passphraseFile).account();
     // The device keeps the user's removals from groups, so that no node can hide them later.
-    return BlockingClient.blocking(options(user), file.storage(user));
+    return BlockingClient.blocking(options(user.key(), user::node), user.storage());
+  }
+
+  /** Null if the root key signs. An option that leads to it counts more than the environment. */
+  private Path userKey() {
+    return key.get() != null || data.get() != null || rootKey.get() != null
+        ? key.get()
+        : UserKeyFile.inEnvironment(command.terminal()).orElse(null);
   }
 
   /** Whether the node has the key that signs, and so can act for it later. */
   boolean usesKeyOfNode() {
-    return key.get() == null && rootKey.get() == null;
+    return userKey() == null && rootKey.get() == null;
   }
 
-  private ClientOptions options(SigningKey signer) {
+  private ClientOptions options(SigningKey signer, Supplier<Optional<URI>> remembered) {
     try {
-      return ClientOptions.of(url(), signer);
+      return ClientOptions.of(url(remembered), signer);
     } catch (IllegalArgumentException e) {
       throw command.wrongUsage(e.getMessage(), e);
     }
@@ -97,12 +111,15 @@ final class NetworkAccess {
     }
   }
 
-  private URI url() {
+  private URI url(Supplier<Optional<URI>> remembered) {
     if (node.get() != null) {
       return node.get();
     }
     if (data.get() == null) {
-      return UrlFile.read(DataDirectory.byDefault()).orElse(DEFAULT_NODE);
+      return DefaultNode.inEnvironment(command)
+          .or(remembered)
+          .or(() -> UrlFile.read(DataDirectory.byDefault()))
+          .orElse(DefaultNode.LOCAL);
     }
     return UrlFile.read(data.get()).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data.get())));
   }

@@ -1,14 +1,14 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.link.LinkActions;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewLink;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.parley.cli.network;
 
 import dev.parley.base.Sizes;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkNode;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NetworkSettings;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.parley.cli.network;
 
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.NetworkNode;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
-import dev.parley.shell.TimeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

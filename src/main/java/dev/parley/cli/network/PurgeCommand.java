@@ -1,13 +1,13 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.Receipt;
 import dev.parley.client.network.Purge;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;

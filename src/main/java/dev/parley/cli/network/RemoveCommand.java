@@ -2,15 +2,15 @@ package dev.parley.cli.network;
 
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NetworkNode;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.parley.cli.network;
 
-import dev.parley.cli.chat.screen.TimerText;
+import dev.parley.cli.chat.text.TimerText;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.GroupClient;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.TimeText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

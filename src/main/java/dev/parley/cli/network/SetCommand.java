@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNullElse;
 import dev.parley.base.Malformed;
 import dev.parley.base.Sizes;
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.network.Network;
 import dev.parley.protocol.NetworkSettings;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
 
 /** {@code parley network set}: changes the name and the settings of the network. */
 final class SetCommand extends Command implements Runnable {

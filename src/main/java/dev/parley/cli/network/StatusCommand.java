@@ -2,12 +2,12 @@ package dev.parley.cli.network;
 
 import dev.parley.base.Sizes;
 import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.Sizes;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
-import dev.parley.store.db.StoreOptions;
+import dev.parley.node.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,13 +1,13 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.UnreachableException;
-import dev.parley.http.WebClientVerticle;
-import dev.parley.http.pages.ClientFiles;
 import dev.parley.node.Parley;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
+import dev.parley.node.http.WebClientVerticle;
+import dev.parley.node.http.pages.ClientFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,14 +1,14 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.Sizes;
-import dev.parley.bus.Compaction;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Progress;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Progress;
-import dev.parley.store.Store;
-import dev.parley.store.db.DatabaseDirectory;
+import dev.parley.node.bus.Compaction;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.DatabaseDirectory;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,7 +1,7 @@
 package dev.parley.cli.node;
 
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

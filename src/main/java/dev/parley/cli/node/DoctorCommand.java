@@ -1,15 +1,15 @@
 package dev.parley.cli.node;
 
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.UrlFile;
 import dev.parley.node.backup.LastRestore;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,19 +1,19 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.SecretFile;
-import dev.parley.export.ExportWriter;
-import dev.parley.export.FeedWriter;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Progress;
 import dev.parley.node.FailureText;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.export.ExportWriter;
+import dev.parley.node.export.FeedWriter;
+import dev.parley.node.store.RecordSnapshot;
+import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Progress;
-import dev.parley.store.RecordSnapshot;
-import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.parley.cli.node;
 
-import dev.parley.bus.Query;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.Retries;
-import dev.parley.export.FeedWriter;
 import dev.parley.node.UrlFile;
-import dev.parley.shell.Failure;
+import dev.parley.node.bus.Query;
+import dev.parley.node.export.FeedWriter;
 import java.io.PrintWriter;
 
 /** Asks the node of a data directory for its new records, for ever. It outlasts restarts. */

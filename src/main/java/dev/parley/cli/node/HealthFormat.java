@@ -1,8 +1,8 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.BaseUrl;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

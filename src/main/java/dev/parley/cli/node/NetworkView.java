@@ -1,9 +1,9 @@
 package dev.parley.cli.node;
 
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.ShortNumber;
 import dev.parley.protocol.Domain;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
-import dev.parley.shell.ShortNumber;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

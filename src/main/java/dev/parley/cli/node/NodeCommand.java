@@ -1,6 +1,12 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.FailureHandler;
+import dev.parley.cli.shell.Logging;
+import dev.parley.cli.shell.NativeLibraries;
+import dev.parley.cli.shell.StandardOutput;
 import dev.parley.node.ExtensionProvider;
 import dev.parley.node.HostPort;
 import dev.parley.node.NodeConfig;
@@ -9,12 +15,6 @@ import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.UrlFile;
 import dev.parley.node.cluster.Cluster;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.FailureHandler;
-import dev.parley.shell.Logging;
-import dev.parley.shell.NativeLibraries;
-import dev.parley.shell.StandardOutput;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

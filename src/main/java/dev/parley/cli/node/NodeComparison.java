@@ -1,6 +1,8 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.NodeInfo;
 import dev.parley.client.ParleyClient;
@@ -14,12 +16,10 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.Parley;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Failure;
-import dev.parley.sync.Comparison;
-import dev.parley.sync.Comparison.Difference;
-import dev.parley.sync.Comparison.Result;
-import dev.parley.sync.Comparison.Side;
+import dev.parley.node.replication.sync.Comparison;
+import dev.parley.node.replication.sync.Comparison.Difference;
+import dev.parley.node.replication.sync.Comparison.Result;
+import dev.parley.node.replication.sync.Comparison.Side;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.URI;

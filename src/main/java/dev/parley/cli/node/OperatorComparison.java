@@ -1,13 +1,13 @@
 package dev.parley.cli.node;
 
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.NodeId;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.time.Duration;

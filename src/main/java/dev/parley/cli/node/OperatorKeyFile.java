@@ -2,14 +2,14 @@ package dev.parley.cli.node;
 
 import dev.parley.base.Malformed;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.OperatorKey;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ final class OperatorKeyFile {
   /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
     if (key != null && key.get() != null) {
-      return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
+      return Optional.of(new UserKeyFile(command, key, passphraseFile).account().key());
     }
     Path file = nodeKey.get() == null ? directory().resolve("node.key") : nodeKey.get();
     if (!Files.isReadable(file)) {

@@ -1,14 +1,14 @@
 package dev.parley.cli.node;
 
-import dev.parley.files.FileDirectory;
-import dev.parley.files.FileInspection;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
 import dev.parley.node.ExtensionProvider;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
-import dev.parley.store.Store;
-import dev.parley.store.db.Repair;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FileInspection;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.Repair;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;

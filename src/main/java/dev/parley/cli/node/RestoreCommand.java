@@ -1,16 +1,16 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.Sizes;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupCheck;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupException;
 import dev.parley.node.backup.Manifest;
 import dev.parley.node.backup.Restore;
-import dev.parley.shell.Argument;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

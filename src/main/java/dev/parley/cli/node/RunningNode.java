@@ -1,17 +1,17 @@
 package dev.parley.cli.node;
 
-import dev.parley.bus.Compaction;
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Query;
-import dev.parley.bus.Refusal;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
-import dev.parley.http.operator.DataApi;
 import dev.parley.node.UrlFile;
+import dev.parley.node.bus.Compaction;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.http.operator.DataApi;
 import dev.parley.protocol.SignedRecord;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Failure;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

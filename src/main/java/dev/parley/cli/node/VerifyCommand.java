@@ -1,16 +1,16 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
-import dev.parley.files.FileDirectory;
-import dev.parley.files.FileInspection;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.store.Verifier;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FileInspection;
+import dev.parley.node.store.Verifier;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

@@ -1,16 +1,16 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.UnreachableException;
-import dev.parley.http.WebClientVerticle;
-import dev.parley.http.pages.ClientFiles;
-import dev.parley.http.server.LocalMachine;
 import dev.parley.node.FailureText;
-import dev.parley.shell.Argument;
-import dev.parley.shell.BlockingClient;
-import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
-import dev.parley.shell.Printable;
+import dev.parley.node.http.WebClientVerticle;
+import dev.parley.node.http.pages.ClientFiles;
+import dev.parley.node.http.server.LocalMachine;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.BindException;

@@ -2,11 +2,9 @@ package dev.parley.client.archive;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.base.Stable;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.ArchiveKey;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Address;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -21,7 +19,6 @@ import java.util.function.DoubleConsumer;
  * client calls it a backup file. The methods need no node. They block, so do not call them on an
  * event loop. Each reports its progress as a share from 0 to 1.
  */
-@Stable
 public final class Archive {
 
   /**
@@ -49,7 +46,7 @@ public final class Archive {
    * Saves what a device has, without disappearing messages. It replaces the file only when the new
    * one is complete.
    *
-   * @param storage that of the key, with a history
+   * @param storage that of the key
    */
   public static Contents save(
       Path file, char[] passphrase, SigningKey key, ChatStorage storage, DoubleConsumer progress)
@@ -57,7 +54,7 @@ public final class Archive {
     if (passphrase.length == 0) {
       throw new IllegalArgumentException("the passphrase must not be empty");
     }
-    if (!storage.requireHistory().user().equals(key.address())) {
+    if (!storage.mayBelongTo(key.address())) {
       throw new IllegalArgumentException("the storage belongs to another key");
     }
     AtomicReference<Contents> saved = new AtomicReference<>();
@@ -100,18 +97,16 @@ public final class Archive {
    * Adds the archive to what a device has. Nothing that the device has deleted comes back. If it is
    * interrupted, call it again. Create the {@code ChatClient} afterwards.
    *
-   * @param storage with a history. It gets the archive's secret if it has none.
+   * @param storage it gets the archive's secret if it has none.
    * @throws ArchiveException if the storage belongs to another user
-   * @throws IOException also if the history had no room for all messages
    */
   public void restore(ChatStorage storage, DoubleConsumer progress) throws IOException {
-    Address user = storage.requireHistory().user();
-    if (!user.equals(key().address())) {
+    if (!storage.mayBelongTo(key().address())) {
       throw new ArchiveException(
           ArchiveException.Reason.OTHER_USER,
-          "the archive belongs to " + key().address() + ", but this device to " + user);
+          "the archive belongs to " + key().address() + ", but this device to another user");
     }
-    new Merge(storage).run(this, account, progress);
+    new Merge(storage, account).run(this, progress);
   }
 
   ArchiveReader read(ArchiveReader.Visitor visitor, DoubleConsumer progress) throws IOException {

@@ -1,9 +1,6 @@
 package dev.parley.client.archive;
 
-import dev.parley.base.Stable;
-
 /** Thrown if an archive is refused. Nothing was changed. */
-@Stable
 public final class ArchiveException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

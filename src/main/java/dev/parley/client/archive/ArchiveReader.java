@@ -1,9 +1,9 @@
 package dev.parley.client.archive;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
+import dev.parley.client.content.Content;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.StoredKeys;
 import dev.parley.client.e2ee.StoredKeys.Person;

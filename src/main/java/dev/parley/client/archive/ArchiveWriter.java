@@ -1,15 +1,18 @@
 package dev.parley.client.archive;
 
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.devices.MapEntry;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.StoredKeys;
-import dev.parley.client.history.Kept;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.StoredChat;
+import dev.parley.client.store.StoredMessage;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -17,12 +20,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 
-/** Writes what a device stores as records. It holds 30 days of one chat in memory at a time. */
+/** Writes what a device stores as records. It holds only a few messages in memory at a time. */
 final class ArchiveWriter {
 
   /** A record takes no further item beyond this, which keeps it below its limit in bytes. */
@@ -31,7 +33,7 @@ final class ArchiveWriter {
   private final Container.Output out;
   private final SigningKey key;
   private final ChatStorage storage;
-  private final LocalHistory history;
+
   private final StoredKeys keys;
   private long messages;
 
@@ -39,43 +41,85 @@ final class ArchiveWriter {
     this.out = out;
     this.key = key;
     this.storage = storage;
-    this.history = storage.requireHistory();
+
     this.keys = new StoredKeys(storage.keys(), key.address());
   }
 
   Archive.Contents write(DoubleConsumer progress) throws IOException {
-    long nowMs = history.nowMs();
+    long nowMs = System.currentTimeMillis();
     write(
         RecordKind.ACCOUNT,
-        new ArchivedAccount(key, keys.secret(), List.of(), nowMs, history.fetchNotes().covered())
+        new ArchivedAccount(key, keys.secret(), List.of(), nowMs, storage.coverage().covered())
             .toJson());
     for (List<MapEntry> entries : MapEntry.inMessages(storage.shared().entries())) {
       write(RecordKind.MAP, MapEntry.encode(entries).view());
     }
-    writeList(RecordKind.PEOPLE, "{\"people\":[", keys.people(), ArchiveWriter::person);
-    List<Conversation> chats =
-        history.whole().chats().stream().filter(line -> line.kind() != ChatKind.NETWORK).toList();
-    Set<Hash> fetched = history.fetchNotes().chats();
+    writeList(RecordKind.PEOPLE, "{\"people\":[", keys.people().iterator(), ArchiveWriter::person);
+    SharedSettings settings = storage.shared().read();
+    List<StoredChat> chats =
+        storage.chats().all().stream().filter(chat -> isWorthSaving(chat, settings)).toList();
     for (int i = 0; i < chats.size(); i++) {
-      Conversation line = chats.get(i);
-      writeChat(line, line.accepted() || fetched.contains(line.chat()));
+      writeChat(chats.get(i), settings);
       progress.accept((i + 1.0) / chats.size());
     }
     out.finish();
     return new Archive.Contents(Instant.ofEpochMilli(nowMs), chats.size(), messages, 0);
   }
 
-  private void writeChat(Conversation line, boolean isAccepted) throws IOException {
-    write(RecordKind.CHAT, new ArchivedChat(line).toJson(isAccepted));
+  /** The user's own dialog may have only the messages between devices. */
+  private boolean isWorthSaving(StoredChat chat, SharedSettings settings) {
+    return !chat.recipient.equals(new Recipient.Peer(key.address()))
+        || chat.activity > 0
+        || settings.isAccepted(chat.recipient, 0);
+  }
+
+  private void writeChat(StoredChat chat, SharedSettings settings) throws IOException {
+    Conversation line =
+        new Conversation(
+            chat.recipient.chat(key.address()),
+            chat.kind,
+            chat.recipient instanceof Recipient.Peer it ? it.address() : null,
+            "",
+            chat.isAccepted,
+            0,
+            null,
+            0,
+            false,
+            chat.readPosition,
+            chat.peerRead);
+
+    write(RecordKind.CHAT, new ArchivedChat(line).toJson());
     String start = "{\"chat_id\":\"" + line.chat().toHex() + "\",";
     List<MemberOp> ops = line.peer() == null ? storage.groups().ops(line.chat()) : List.of();
-    writeList(RecordKind.OPS, start + "\"ops\":[", ops, ArchiveWriter::op);
-    writeList(RecordKind.KEYS, start + "\"keys\":[", keys.keys(line.chat()), ArchivedKey::toJson);
-    for (List<Kept> stored : history.whole().lasting(line.chat())) {
-      List<Kept> part = storage.withoutDeleted(line.recipient(), stored);
-      writeList(RecordKind.MESSAGES, start + "\"messages\":[", part, ArchivedMessage::toJson);
-      messages += part.stream().filter(kept -> kept.posted().isText()).count();
-    }
+    writeList(RecordKind.OPS, start + "\"ops\":[", ops.iterator(), ArchiveWriter::op);
+    writeList(
+        RecordKind.KEYS,
+        start + "\"keys\":[",
+        keys.keys(line.chat()).iterator(),
+        ArchivedKey::toJson);
+    History history = storage.history();
+    Iterator<StoredMessage> rows =
+        history
+            .scan(line.chat(), History.Range.OLDEST_FIRST)
+            .filter(
+                message ->
+                    isLasting(message)
+                        && !settings.isDeleted(
+                            chat.recipient, message.posted().hlc(), message.posted().author()))
+            .flatMap(message -> history.rowsOf(message).stream())
+            .iterator();
+    writeList(RecordKind.MESSAGES, start + "\"messages\":[", rows, this::message);
+  }
+
+  private static boolean isLasting(FullMessage message) {
+    return message.attempts().get(0).isShown()
+        && !(message.read().protection() instanceof Protection.Unreadable)
+        && !message.posted().hasDisappeared(Long.MAX_VALUE);
+  }
+
+  private JsonObject message(StoredMessage row) {
+    messages += row.posted().isText() ? 1 : 0;
+    return ArchivedMessage.toJson(row);
   }
 
   private static JsonObject person(StoredKeys.Person person) {
@@ -86,12 +130,9 @@ final class ArchiveWriter {
   }
 
   private static JsonObject op(MemberOp op) {
-    JsonObject json = RecordJson.op(op);
-    json.remove("sig");
-    json.remove("sig_version");
-    return json.put("op_id", op.key().toHex())
-        .put("author", op.author().toString())
-        .put("hlc", Long.toString(op.hlc()));
+    JsonObject json = RecordJson.listedOp(op);
+    List.of("chat_id", "origin", "sig", "sig_version").forEach(json::remove);
+    return json;
   }
 
   /**
@@ -100,9 +141,9 @@ final class ArchiveWriter {
    * @param start the JSON before the first item of each record
    */
   private <T> void writeList(
-      RecordKind kind, String start, List<T> items, Function<T, JsonObject> toJson)
+      RecordKind kind, String start, Iterator<T> left, Function<T, JsonObject> toJson)
       throws IOException {
-    for (Iterator<T> left = items.iterator(); left.hasNext(); ) {
+    while (left.hasNext()) {
       StringJoiner body = new StringJoiner(",", start, "]}");
       while (left.hasNext() && body.length() < BATCH_CHARS) {
         body.add(Fields.CODEC.toString(toJson.apply(left.next())));

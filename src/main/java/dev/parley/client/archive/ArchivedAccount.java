@@ -1,8 +1,8 @@
 package dev.parley.client.archive;
 
 import dev.parley.client.RecordJson;
-import dev.parley.client.history.FetchNotes;
-import dev.parley.client.history.FetchProgress.Period;
+import dev.parley.client.store.Coverage;
+import dev.parley.client.store.FetchProgress.Period;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -34,7 +34,7 @@ record ArchivedAccount(
         json.containsKey("secret") ? RecordJson.hash(json, "secret") : null,
         Fields.addresses(json, "former", MAX_FORMER),
         Fields.time(json, "saved"),
-        Fields.list(json, "covered", FetchNotes.MAX_PERIODS, ArchivedAccount::readPeriod));
+        Fields.list(json, "covered", Coverage.MAX_PERIODS, ArchivedAccount::readPeriod));
   }
 
   private static Period readPeriod(JsonObject json) {

@@ -60,7 +60,7 @@ record ArchivedChat(Conversation line) {
         .orElse(null);
   }
 
-  JsonObject toJson(boolean isAccepted) {
+  JsonObject toJson() {
     JsonObject json = JsonObject.of("chat_id", line.chat().toHex(), "kind", line.kind().toString());
     JsonArray reads = new JsonArray();
     if (line.peer() != null) {
@@ -74,7 +74,7 @@ record ArchivedChat(Conversation line) {
                 .put("ts", Math.min(read.ts(), Hlc.MAX_PHYSICAL_MS)));
       }
     }
-    return json.put("accepted", isAccepted)
+    return json.put("accepted", line.accepted())
         .put("read_position", Long.toString(line.readPosition()))
         .put("reads", reads);
   }

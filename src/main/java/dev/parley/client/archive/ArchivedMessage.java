@@ -1,13 +1,13 @@
 package dev.parley.client.archive;
 
 import dev.parley.base.Utf8;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.history.Kept;
+import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
@@ -59,22 +59,22 @@ record ArchivedMessage(Message message, boolean isEncrypted, boolean isShared, A
         deletedBy);
   }
 
-  Kept toKept(long nowMs) {
+  StoredMessage toStored(long nowMs) {
     Protection protection =
         isEncrypted ? new Protection.Encrypted(isShared) : new Protection.None();
-    Kept kept = Kept.of(new ReadMessage(message, message, protection), nowMs);
+    StoredMessage stored = StoredMessage.of(new ReadMessage(message, message, protection), nowMs);
     return deletedBy == null
-        ? kept
-        : kept.erase(
+        ? stored
+        : stored.erase(
             new Posted.Erased(false, deletedBy.equals(message.author()) ? null : deletedBy, 0));
   }
 
   /**
    * An archive has no {@code erases}, so such a delete becomes an encrypted one, which counts too.
    */
-  static JsonObject toJson(Kept kept) {
-    Message message = kept.read().message();
-    Posted posted = kept.posted();
+  static JsonObject toJson(StoredMessage stored) {
+    Message message = stored.read().message();
+    Posted posted = stored.posted();
     JsonObject json =
         new JsonObject()
             .put("msg_id", message.key().toHex())

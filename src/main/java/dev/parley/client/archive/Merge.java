@@ -1,67 +1,58 @@
 package dev.parley.client.archive;
 
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.devices.MapEntry;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.StoredKeys;
-import dev.parley.client.history.FetchProgress.Period;
-import dev.parley.client.history.LocalHistory;
-import dev.parley.protocol.GroupState;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FetchProgress.Period;
+import dev.parley.client.store.History;
+import dev.parley.client.store.StoredMessage;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.DoubleConsumer;
 
-/** Merges an archive into a device's storage. Each step can be repeated. */
+/**
+ * Merges an archive into a device's storage. Each step can be repeated, and their order does not
+ * matter.
+ */
 final class Merge implements ArchiveReader.Visitor {
 
   /** What is dated further ahead would keep later changes from counting. */
   private static final long AHEAD_MS = Duration.ofMinutes(10).toMillis();
 
   private final ChatStorage storage;
-  private final LocalHistory history;
+  private final ArchivedAccount account;
+  private final Address self;
   private final StoredKeys keys;
-  private final MessageMerge texts;
-  private final Map<Hash, Conversation> chats = new HashMap<>();
-  private final Map<Hash, Long> newest = new HashMap<>();
+  private final long nowMs = System.currentTimeMillis();
 
-  Merge(ChatStorage storage) {
+  Merge(ChatStorage storage, ArchivedAccount account) {
     this.storage = storage;
-    this.history = storage.history();
-    this.keys = new StoredKeys(storage.keys(), history.user());
-    this.texts = new MessageMerge(storage, type -> !needsTarget(type));
+    this.account = account;
+    this.self = account.key().address();
+    this.keys = new StoredKeys(storage.keys(), self);
   }
 
-  private static boolean needsTarget(Content.Type type) {
-    return type == Content.Type.EDIT || type == Content.Type.REACTION;
-  }
-
-  /**
-   * It reads twice: messages may come in any order, and a history takes no edit before its text.
-   */
-  void run(Archive archive, ArchivedAccount account, DoubleConsumer progress) throws IOException {
+  void run(Archive archive, DoubleConsumer progress) throws IOException {
     if (account.secret() != null) {
       keys.addSecret(account.secret());
     }
-    archive.read(this, share -> progress.accept(share / 2));
-    texts.flush();
-    MessageMerge changes = new MessageMerge(storage, Merge::needsTarget);
-    archive.read(changes, share -> progress.accept((1 + share) / 2));
-    changes.flush();
-    history.whole().addChats(chats.values().stream().map(this::listed).toList());
-    if (!texts.isComplete() || !changes.isComplete()) {
-      throw new IOException(
-          "some messages may be left out: the history has no room for so many in 30 days. The rest was restored. Keep the archive.");
-    }
-    Instant now = Instant.ofEpochMilli(history.nowMs());
-    history
-        .fetchNotes()
+    archive.read(this, progress);
+    SharedSettings settings = storage.shared().read();
+    settings
+        .deletedSince(SharedSettings.NONE)
+        .forEach(chat -> storage.history().eraseDeleted(chat, self, settings));
+    Instant now = Instant.ofEpochMilli(nowMs);
+    storage
+        .coverage()
         .addCovered(
             account.covered().stream()
                 .map(one -> one.to().isAfter(now) ? new Period(one.from(), now) : one)
@@ -70,19 +61,28 @@ final class Merge implements ArchiveReader.Visitor {
 
   @Override
   public void map(List<MapEntry> entries) {
-    storage.shared().merge(entries, history.nowMs());
-    history.eraseDeleted(storage.shared().read());
+    storage.shared().merge(entries, nowMs);
   }
 
   @Override
   public void people(List<StoredKeys.Person> people) {
-    keys.addPeople(people.stream().filter(one -> one.ts() <= history.nowMs() + AHEAD_MS).toList());
+    keys.addPeople(people.stream().filter(one -> one.ts() <= nowMs + AHEAD_MS).toList());
   }
 
   @Override
-  public void chat(ArchivedChat chat) {
-    Conversation line = chat.line();
-    chats.put(line.chat(), line);
+  public void chat(ArchivedChat archived) {
+    Conversation line = archived.line();
+    storage
+        .chats()
+        .update(
+            line.recipient(),
+            chat -> {
+              chat.kind = line.kind();
+              chat.isAccepted |= line.accepted();
+              chat.readPosition =
+                  Math.max(chat.readPosition, Math.min(line.readPosition(), Hlc.of(nowMs, 0)));
+              chat.addPeerRead(line.peerRead());
+            });
   }
 
   @Override
@@ -96,25 +96,15 @@ final class Merge implements ArchiveReader.Visitor {
   }
 
   @Override
-  public void messages(Conversation chat, List<ArchivedMessage> messages) {
-    messages.forEach(one -> newest.merge(chat.chat(), one.message().hlc(), Math::max));
-    texts.messages(chat, messages);
-  }
-
-  private Conversation listed(Conversation line) {
-    GroupState state = storage.groups().state(line.chat());
-    String title = state == null || state.group() == null ? "" : state.group().title();
-    return new Conversation(
-        line.chat(),
-        line.kind(),
-        line.peer(),
-        title,
-        line.accepted(),
-        newest.getOrDefault(line.chat(), 0L),
-        null,
-        0,
-        false,
-        line.readPosition(),
-        line.peerRead());
+  public void messages(Conversation line, List<ArchivedMessage> messages) {
+    List<StoredMessage> rows =
+        messages.stream()
+            .map(one -> one.toStored(nowMs))
+            .filter(
+                row ->
+                    (row.isShown() || row.isChange()) && History.mayKeep(row.posted().hlc(), nowMs))
+            .toList();
+    storage.history().add(rows, ChatFacts.of(self, line.recipient(), null, user -> false), nowMs);
+    storage.chats().update(line.recipient(), chat -> chat.addActivity(rows));
   }
 }

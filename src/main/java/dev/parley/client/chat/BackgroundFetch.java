@@ -2,15 +2,15 @@ package dev.parley.client.chat;
 
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.history.FetchProgress;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.Coverage;
+import dev.parley.client.store.FetchProgress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the history of a {@link ChatModel} complete while it is connected. Use it on the model's
+ * Keeps the storage of a {@link ChatModel} complete while it is connected. Use it on the model's
  * thread.
  */
 public final class BackgroundFetch {
@@ -21,7 +21,7 @@ public final class BackgroundFetch {
   private static final long RETRY_MS = Duration.ofMinutes(1).toMillis();
 
   private final ChatModel model;
-  private final LocalHistory history;
+  private final Coverage coverage;
   private final Consumer<FetchProgress.Period> missing;
 
   FetchProgress progress = FetchProgress.NONE;
@@ -31,7 +31,7 @@ public final class BackgroundFetch {
   private Set<Recipient> known = Set.of();
 
   private long dueMs;
-  private boolean isRunning;
+  boolean isRunning;
   private volatile boolean isOn;
 
   /**
@@ -39,18 +39,15 @@ public final class BackgroundFetch {
    */
   public BackgroundFetch(ChatModel model, Consumer<FetchProgress.Period> missing) {
     this.model = model;
-    this.history = model.client.storage().history();
+    this.coverage = model.client.storage().coverage();
     this.missing = missing;
   }
 
-  /** Call it before the model starts, on any thread. It does nothing without a history. */
+  /** Call it before the model starts, on any thread. */
   public void start() {
-    isOn = history != null;
-    if (isOn) {
-      model.use(
-          plain().compute(history::fetched),
-          stored -> progress = progress.listed() == null ? stored : progress);
-    }
+    isOn = true;
+    model.use(
+        model.client.fetched(), stored -> progress = progress.listed() == null ? stored : progress);
   }
 
   /** Any thread may call it. */
@@ -83,7 +80,7 @@ public final class BackgroundFetch {
             .filter(chat -> !chat.isRequest())
             .map(Chat::recipient)
             .collect(Collectors.toSet());
-    if (plain().nowMs() >= dueMs || !known.containsAll(accepted)) {
+    if (plain().nowMs() >= dueMs || model.mayLackMessages || !known.containsAll(accepted)) {
       known = accepted;
       run();
     }
@@ -91,19 +88,16 @@ public final class BackgroundFetch {
 
   private void run() {
     isRunning = true;
+    model.mayLackMessages = false;
     failure = null;
     dueMs = plain().nowMs() + REPEAT_MS;
-    Backfill backfill =
-        new Backfill(
-            model.client, PageFetch.PAGE, now -> model.execute(() -> progress = now), () -> isOn);
     model.use(
-        backfill.run(chat -> true),
+        model.client.fetch(chat -> true, now -> model.execute(() -> progress = now), () -> isOn),
         end -> {
           isRunning = false;
           progress = end;
           model.use(
-              plain().compute(history.fetchNotes()::takeUntold),
-              untold -> untold.ifPresent(missing));
+              plain().procedures().call(coverage::takeUntold), untold -> untold.ifPresent(missing));
         },
         cause -> {
           isRunning = false;

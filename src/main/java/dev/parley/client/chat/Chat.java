@@ -1,13 +1,16 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.ChatView;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.store.Position;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.time.Duration;
@@ -15,12 +18,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The state of one conversation: its position in the list, and its loaded messages. */
 public final class Chat {
@@ -29,9 +39,24 @@ public final class Chat {
 
   final Recipient recipient;
 
-  final NavigableSet<Entry> entries = new TreeSet<>();
+  /** What is shown: {@link #stored} with the changes that wait, and then the texts that wait. */
+  final NavigableSet<ChatMessage> entries = new TreeSet<>();
 
-  final LiveChanges changes;
+  /** The newest messages, as the store last had them. */
+  private final NavigableSet<ChatMessage> stored = new TreeSet<>();
+
+  /** What waits in the outbox. */
+  private List<OutboxLetter> pending = List.of();
+
+  private final Address self;
+  private final LongSupplier clock;
+
+  /** The messages that have arrived while the store is being read; null while it is not. */
+  List<ChatMessage> arrivedMeanwhile;
+
+  /** Whether the store has changed again while it is being read. */
+  boolean isStale;
+
   ChatKind kind;
 
   Duration timer = Duration.ZERO;
@@ -82,7 +107,7 @@ public final class Chat {
   long newestListed;
 
   /** The first message that was unread when the user opened the conversation, or null. */
-  Entry firstNew;
+  ChatMessage firstNew;
 
   ReadPosition peerRead;
 
@@ -95,10 +120,9 @@ public final class Chat {
   /** The ids of messages with attachments, in the order of their numbers. */
   private final List<Hash> files = new ArrayList<>();
 
-  private int onTheWay;
-
-  Chat(Recipient recipient, ChatReader reader, Address self) {
-    this.changes = new LiveChanges(recipient, entries, reader, self);
+  Chat(Recipient recipient, Address self, LongSupplier clock) {
+    this.self = self;
+    this.clock = clock;
     this.recipient = recipient;
     this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
   }
@@ -108,7 +132,7 @@ public final class Chat {
   }
 
   /** The loaded messages, oldest first, and then the pending ones. It is a read-only view. */
-  public NavigableSet<Entry> entries() {
+  public NavigableSet<ChatMessage> entries() {
     return Collections.unmodifiableNavigableSet(entries);
   }
 
@@ -131,7 +155,10 @@ public final class Chat {
 
   /** The time after which new messages disappear; zero for never, and until it was opened. */
   public Duration timer() {
-    return changes.pendingTimer().orElse(timer);
+    return pending.stream()
+        .filter(letter -> letter.content instanceof Content.Timer)
+        .map(letter -> ((Content.Timer) letter.content).duration())
+        .reduce(timer, (earlier, later) -> later);
   }
 
   /** Whether new members of a group see earlier messages; false until it was opened. */
@@ -141,11 +168,18 @@ public final class Chat {
 
   /** When the next loaded message disappears. Call {@link ChatModel#removeDisappeared} then. */
   public Optional<Instant> nextDisappearance() {
-    return changes.nextDisappearance();
+    return entries.stream()
+        .flatMap(
+            entry ->
+                Stream.of(
+                    entry.disappearsAt(),
+                    entry.quote() == null ? null : entry.quote().disappearsAt()))
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder());
   }
 
   /** The loaded message with this id. */
-  public Optional<Entry> entry(Hash id) {
+  public Optional<ChatMessage> entry(Hash id) {
     return entries.stream().filter(entry -> id.equals(entry.id())).findFirst();
   }
 
@@ -164,7 +198,7 @@ public final class Chat {
         && !isRequest()
         && entries.descendingSet().stream()
             .takeWhile(entry -> entry.hlc() > readUpTo)
-            .anyMatch(Entry::mentionsUser);
+            .anyMatch(ChatMessage::mentionsUser);
   }
 
   /** Whether there are more unread messages than {@link #unread}. */
@@ -183,19 +217,18 @@ public final class Chat {
   }
 
   /** Whether this message was the first unread one when the user opened the conversation. */
-  public boolean isFirstNew(Entry entry) {
+  public boolean isFirstNew(ChatMessage entry) {
     return firstNew != null && firstNew.compareTo(entry) == 0;
   }
 
   /** Whether a text is missing before a message, and no earlier message names the same one. */
-  public boolean isFirstAfterGap(Entry entry) {
-    Hash missing = entry.state().missing();
+  public boolean isFirstAfterGap(ChatMessage entry) {
+    Hash missing = entry.missing();
     return missing != null
-        && entries.headSet(entry, false).stream()
-            .noneMatch(one -> missing.equals(one.state().missing()));
+        && entries.headSet(entry, false).stream().noneMatch(one -> missing.equals(one.missing()));
   }
 
-  Optional<ReadReceipt> receipt(Entry entry, Duration kept) {
+  Optional<ReadReceipt> receipt(ChatMessage entry, Duration kept) {
     return ReadReceipt.of(peerRead, entry.hlc(), kept);
   }
 
@@ -211,55 +244,144 @@ public final class Chat {
     activity = Math.max(activity, line.activityMs());
   }
 
+  /** Where the loaded messages begin; null if there are none. */
+  Position start() {
+    return stored.isEmpty() ? null : stored.first().position();
+  }
+
+  /** Takes messages from the store, in place of those that were loaded from a position on. */
+  void replace(Position from, Collection<ChatMessage> messages) {
+    stored.removeIf(old -> !old.position().isBefore(from));
+    add(messages);
+  }
+
+  /** Drops the loaded messages before one. */
+  void dropBefore(ChatMessage message) {
+    stored.headSet(message, false).clear();
+  }
+
   /** Adds messages, replacing earlier copies, which may have been unreadable. */
-  void add(Collection<Entry> more) {
-    for (Entry entry : more) {
-      Entry old = entries.floor(entry);
-      boolean isKnown = old != null && entries.remove(entry);
-      if (isKnown && old.state().message().erased() != null) {
-        entries.add(old);
-      } else {
-        entries.add(isKnown ? entry.withState(entry.state().with(old.state().changes())) : entry);
-      }
-    }
+  void add(Collection<ChatMessage> more) {
+    Set<Hash> ids = more.stream().map(ChatMessage::id).collect(Collectors.toSet());
+    stored.removeIf(old -> ids.contains(old.id()));
+    stored.addAll(more);
     more.forEach(this::count);
-    while (entries.size() > MAX_ENTRIES) {
-      entries.pollFirst();
+    while (stored.size() > MAX_ENTRIES) {
+      stored.pollFirst();
       earlier = null;
     }
-    changes.applyAll();
+    show();
   }
 
   /** Drops the stored messages and the changes of a group, so that they are loaded again. */
   void unload() {
-    entries.removeIf(entry -> !entry.isPending());
+    stored.clear();
     updates = List.of();
-
     earlier = null;
     loaded = false;
-    changes.setFacts(null);
+    show();
   }
 
-  /** Adds a message that has just arrived, and removes its pending copy. */
-  void arrived(Entry entry) {
-    entries.stream()
-        .filter(Entry::isPending)
-        .filter(sent -> sent.author().equals(entry.author()) && sent.text().equals(entry.text()))
-        .filter(sent -> labels(sent).equals(labels(entry)))
-        .findFirst()
-        .ifPresent(entries::remove);
-    if (entries.add(entry)) {
-      activity = Math.max(activity, entry.time().toEpochMilli());
+  /** Adds a message that has just arrived. One from before the loaded ones waits for its page. */
+  void arrived(ChatMessage message) {
+    activity = Math.max(activity, message.time().toEpochMilli());
+    if (arrivedMeanwhile != null) {
+      arrivedMeanwhile.add(message);
     }
-    count(entry);
-    changes.apply(List.of(entry.id()));
+    if (earlier == null || start() == null || !message.position().isBefore(start())) {
+      add(List.of(message));
+    }
   }
 
-  private static List<String> labels(Entry entry) {
-    return entry.files().stream().map(Attachment::label).toList();
+  void setPending(List<OutboxLetter> letters) {
+    pending = letters;
+    show();
   }
 
-  private void count(Entry entry) {
+  /** Goes on showing a change that was sent, until the store has been read again. */
+  void keepChange(OutboxLetter change) {
+    change(posted(change, Hlc.of(clock.getAsLong(), 0), lastOwnChange() + 1));
+  }
+
+  void change(Posted change) {
+    add(
+        stored.stream()
+            .filter(one -> change.content().targets().contains(one.id()))
+            .map(one -> one.with(List.of(change), clock.getAsLong()))
+            .toList());
+  }
+
+  /** Applies the waiting changes and the time to the stored messages. */
+  void show() {
+    long nowMs = clock.getAsLong();
+    List<Posted> changes = new ArrayList<>();
+    for (OutboxLetter letter : pending) {
+      if (letter.text == null) {
+        long replacedTs =
+            changes.isEmpty() ? lastOwnChange() : changes.get(changes.size() - 1).ts();
+        changes.add(posted(letter, Hlc.of(nowMs, 0), replacedTs + 1));
+      }
+    }
+    Function<Hash, List<Posted>> changesOf = ChatView.changesByTarget(changes);
+    Map<Hash, ChatMessage> shown = new HashMap<>();
+    for (ChatMessage message : stored) {
+      boolean isDue = message.view().eraseAt() != 0 && message.view().eraseAt() <= nowMs;
+      List<Posted> own = changesOf.apply(message.id());
+      shown.put(message.id(), isDue || !own.isEmpty() ? message.with(own, nowMs) : message);
+    }
+    for (OutboxLetter letter : pending) {
+      // Its event may come before the node's answer.
+      if (letter.text != null
+          && (letter.first == null || !shown.containsKey(letter.first.id(self)))) {
+        Posted text = posted(letter, ChatMessage.FIRST_PENDING + pending.indexOf(letter), 0);
+        shown.put(
+            letter.id,
+            ChatMessage.of(
+                    recipient, text, ChatFacts.of(self, recipient, null, user -> false), nowMs)
+                .withRemark(letter.remark));
+      }
+    }
+    entries.clear();
+    shown.values().stream()
+        .filter(message -> !message.hasDisappeared())
+        .map(message -> withQuote(message, shown, nowMs))
+        .forEach(entries::add);
+  }
+
+  /** A quote follows its message, if that is loaded. */
+  private static ChatMessage withQuote(
+      ChatMessage reply, Map<Hash, ChatMessage> loaded, long nowMs) {
+    Hash id = reply.content().refersTo();
+    ChatMessage original = loaded.get(id);
+    if (original != null) {
+      return reply.withQuote(Quote.of(original.posted(), original.view()));
+    }
+    Quote quote = reply.quote();
+    boolean isGone =
+        quote == null
+            || quote.disappearsAt() != null && quote.disappearsAt().toEpochMilli() <= nowMs;
+    return id != null && isGone ? reply.withQuote(Quote.unknown(id)) : reply;
+  }
+
+  private long lastOwnChange() {
+    return stored.stream().mapToLong(ChatMessage::lastOwnChange).max().orElse(0);
+  }
+
+  /** A letter as the rules see it. A change must be later than the one that it replaces. */
+  private Posted posted(OutboxLetter letter, long hlc, long earliestTs) {
+    return new Posted(
+        letter.id,
+        self,
+        Math.max(letter.writtenMs, earliestTs),
+        hlc,
+        letter.text != null,
+        true,
+        letter.content,
+        letter.writtenMs,
+        null);
+  }
+
+  private void count(ChatMessage entry) {
     if (!entry.files().isEmpty() && !files.contains(entry.id())) {
       files.add(entry.id());
     }
@@ -268,12 +390,12 @@ public final class Chat {
   /**
    * The number of a message's file in this conversation, from 1; 0 while the message is pending.
    */
-  public int fileNumber(Entry entry) {
+  public int fileNumber(ChatMessage entry) {
     return files.indexOf(entry.id()) + 1;
   }
 
   /** The message with a file, by its number. */
-  public Optional<Entry> file(int number) {
+  public Optional<ChatMessage> file(int number) {
     return entries.stream()
         .filter(entry -> !entry.files().isEmpty() && fileNumber(entry) == number)
         .findFirst();
@@ -288,42 +410,12 @@ public final class Chat {
         .orElse(0);
   }
 
-  /** Adds a pending message. */
-  Entry send(Content.Text content) {
-    Hash replyTo = content.replyTo();
-    Quote quote =
-        replyTo == null
-            ? null
-            : entry(replyTo)
-                .map(Entry::state)
-                .map(state -> Quote.of(state.message(), state.view()))
-                .orElse(Quote.unknown(replyTo));
-    Entry entry = Entry.pending(onTheWay++, changes.stateOf(changes.unsent(content, 0)), quote);
-    entries.add(entry);
-    accepted = true;
-    return entry;
-  }
-
   public boolean isChannel() {
     return kind == ChatKind.CHANNEL;
   }
 
-  /** Removes a pending message. */
-  void remove(Entry sent) {
-    entries.remove(sent);
-  }
-
-  /** Sets the remark that explains why a message is still pending. */
-  void remark(Entry sent, String remark) {
-    // Its quote may have changed since it was queued.
-    Entry current = entries.floor(sent);
-    if (entries.remove(sent)) {
-      entries.add(current.withRemark(remark));
-    }
-  }
-
   /** The first unread message after a read position; null if there is none. */
-  Entry firstAfter(long position, Address self) {
+  ChatMessage firstAfter(long position, Address self) {
     return entries.stream()
         .filter(entry -> entry.hlc() > position && entry.hlc() >= joined)
         .filter(entry -> !entry.author().equals(self))
@@ -331,20 +423,15 @@ public final class Chat {
         .orElse(null);
   }
 
-  /** The loaded messages whose key is missing. */
-  List<Message> locked() {
-    return entries.stream().map(Entry::locked).filter(Objects::nonNull).toList();
-  }
-
   /** The last message that the user wrote, if there is one. */
-  public Optional<Entry> lastOwn(Address self) {
+  public Optional<ChatMessage> lastOwn(Address self) {
     return entries.descendingSet().stream()
         .filter(entry -> entry.author().equals(self))
         .findFirst();
   }
 
   /** The newest text or file that somebody else wrote, if there is one. */
-  public Optional<Entry> lastReceived(Address self) {
+  public Optional<ChatMessage> lastReceived(Address self) {
     return entries.descendingSet().stream()
         .filter(entry -> !entry.author().equals(self) && entry.content() instanceof Content.Text)
         .filter(entry -> entry.deletedBy() == null)
@@ -356,7 +443,7 @@ public final class Chat {
     long shown =
         entries.descendingSet().stream()
             .filter(entry -> !entry.author().equals(self))
-            .mapToLong(Entry::hlc)
+            .mapToLong(ChatMessage::hlc)
             .findFirst()
             .orElse(0);
     return Math.max(shown, newestListed);
@@ -366,7 +453,7 @@ public final class Chat {
   long newest() {
     return entries.descendingSet().stream()
         .filter(entry -> !entry.isPending())
-        .mapToLong(Entry::hlc)
+        .mapToLong(ChatMessage::hlc)
         .findFirst()
         .orElse(0);
   }

@@ -1,53 +1,73 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.GroupClient;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.Markup;
+import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileException;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.history.Answer;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FetchProgress;
+import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -55,11 +75,12 @@ import org.slf4j.LoggerFactory;
  * users. Thread-safe; no method blocks, unless it is built on {@link ParleyClient#blocking}.
  *
  * <pre>{@code
- * ChatClient chat = ChatClient.create(vertx, options, ChatStorage.beside(keyFile, key));
+ * ChatClient chat = ChatClient.create(vertx, options, account.storage());
  * chat.incoming().handler(message -> chat.reply(message, "You said: " + message.text()));
  * }</pre>
  */
 @Stable
+@NullMarked
 public final class ChatClient {
 
   /** How long {@link #close} waits for the exchange of keys. */
@@ -68,29 +89,47 @@ public final class ChatClient {
   private final EncryptedClient client;
   private final ChatStorage storage;
   private final FileClient files;
+  private final Procedures procedures;
   private final ChatReader reader;
   private final ChatWriter writer;
+  private final DevicesClient devices;
   private final LinkCleaner cleaner;
-  private final ContinuedDialogs dialogs;
-
-  /** Null if the storage keeps no nodes. */
   private final KnownNodes nodes;
+  private final AtomicBoolean isErasing = new AtomicBoolean();
+
+  /** The streams that the program still has. */
+  private final Set<ChatStream<?>> streams =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private ChatClient(ParleyClient plain, ChatStorage storage) {
+    this.storage = storage;
+    this.procedures = plain.procedures();
     this.client =
         EncryptedClient.of(
-            plain,
+            plain.reportingTo(this::keepSigned),
             storage.keys(),
             storage.groups(),
-            (encrypted, chat) -> ChatReader.isAccepted(encrypted, storage.shared(), chat));
-    this.storage = storage;
+            this::isAccepted);
     this.reader = new ChatReader(client, storage);
-    this.files = FileClient.of(client, storage.uploads());
-    this.writer = new ChatWriter(client, files, reader);
+    this.devices =
+        new DevicesClient(client, storage.shared(), () -> procedures.call(reader::blocking));
+    this.files = FileClient.of(client, storage.document("uploads"));
+    this.writer = new ChatWriter(reader, files, devices);
     this.cleaner = new LinkCleaner(client.plain());
-    this.dialogs = new ContinuedDialogs(client, storage.shared());
-    this.nodes = storage.nodes() == null ? null : KnownNodes.keep(client.plain(), storage.nodes());
-    reader.eraseExpired();
+    this.nodes = KnownNodes.keep(client.plain(), storage.document("nodes"));
+    client.onKeys(chat -> List.copyOf(streams).forEach(ChatStream::wake));
+    procedures.start(reader::eraseExpired);
+  }
+
+  /** Grants and shared settings have to be handed back too, and are in no list of messages. */
+  private void keepSigned(Message message) {
+    if (message.directive().isAddressed() || address().equals(message.peer())) {
+      ChatReader.tryToFetch(() -> storage.signed().put(message));
+    }
+  }
+
+  private Future<Boolean> isAccepted(EncryptedClient asker, Recipient chat) {
+    return procedures.call(() -> new FellowChats(asker).isAccepted(chat, storage.shared().read()));
   }
 
   /** Creates a client. It connects with the first request. */
@@ -109,11 +148,13 @@ public final class ChatClient {
   }
 
   /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
+  @Internal
   public EncryptedClient encrypted() {
     return client;
   }
 
   /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
+  @Internal
   public FileClient files() {
     return files;
   }
@@ -124,23 +165,53 @@ public final class ChatClient {
   }
 
   /** Joins by links, and makes and revokes them. */
+  @Internal
   public LinkClient links() {
-    return LinkClient.of(client.plain());
+    return LinkClient.of(client.plain())
+        .reportingJoins(
+            (chat, link) -> ChatReader.tryToFetch(() -> reader.sync.joined(chat, link)));
   }
 
   /** The private network that the node is in, with its people. */
+  @Internal
   public NetworkClient network() {
     return NetworkClient.of(client.plain());
   }
 
   /** What the user's devices agree on: nicknames, mutes, pins and more. */
+  @Internal
   public DevicesClient devices() {
-    return reader.devices();
+    return devices;
   }
 
   /** Locks out a stolen key, and tells who has a new one. */
+  @Internal
   public KeyChangeClient keyChanges() {
     return new KeyChangeClient(this);
+  }
+
+  /**
+   * Publishes the user's public key, so that others can send encrypted messages. A user who has no
+   * keys gets new ones. It does nothing if the node has the key, so a program can call it at each
+   * start.
+   *
+   * @return fails with {@link MissingKeysException} if another device has the keys and this one has
+   *     not, and with {@link IllegalStateException} while the node cannot tell
+   */
+  public Future<Void> publishKey() {
+    return procedures.run(
+        () -> {
+          KeyStatus status = await(client.keys().restore());
+          if (status instanceof KeyStatus.Unpublished it && !it.seenBefore()) {
+            status = await(client.keys().publish());
+          }
+          if (status instanceof KeyStatus.Unknown) {
+            throw new IllegalStateException(
+                "the node is still fetching records, and your key may be among them; try again later");
+          } else if (!(status instanceof KeyStatus.Ready)) {
+            throw new MissingKeysException(status);
+          }
+        });
   }
 
   /** Sends a text; see {@link #send(Recipient, Outgoing)}. */
@@ -162,7 +233,19 @@ public final class ChatClient {
    *     the user's keys
    */
   public Future<Sent> send(Recipient to, Outgoing message) {
-    return writer.send(to, message).map(ChatWriter.Written::sent);
+    return procedures.call(() -> writer.send(to, message, new ChatWriter.Attempts()));
+  }
+
+  /**
+   * Sends a kind of message that has no method of its own. An application sends its own kinds as
+   * {@link Content.Unknown}. They are encrypted, but only texts disappear with the chat's timer.
+   */
+  public Future<Sent> send(Recipient to, Content content) {
+    if (content instanceof Content.Text text) {
+      return procedures.call(
+          () -> writer.send(to, text, Outgoing.of(text.text()), new ChatWriter.Attempts()));
+    }
+    return change(to, () -> content);
   }
 
   /**
@@ -173,12 +256,16 @@ public final class ChatClient {
    *     would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
    */
   public Future<Sent> react(Recipient chat, Hash id, String emoji) {
-    return writer.react(chat, id, emoji);
+    return change(chat, () -> new Content.Reaction(id, emoji));
+  }
+
+  private Future<Sent> change(Recipient chat, Supplier<Content> change) {
+    return procedures.call(() -> writer.change(chat, change.get(), new ChatWriter.Attempts()));
   }
 
   /** Replaces the text of one of the user's messages. Its files, quote and timer stay. */
   public Future<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
-    return writer.edit(chat, id, text, markup);
+    return change(chat, () -> new Content.Edit(id, text, markup));
   }
 
   /**
@@ -186,31 +273,60 @@ public final class ChatClient {
    * the user's own, with their edits and files. Those of others are erased by clients.
    */
   public Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
-    return writer.delete(chat, ids);
+    return change(chat, () -> new Content.Delete(ids.stream().distinct().toList()));
   }
 
   /** Sends a copy of a message, without its author. Its files are downloaded and encrypted anew. */
   public Future<Sent> forward(Recipient from, Hash id, Recipient to) {
-    return writer
-        .target(from, id, Actions::forward, "you cannot forward this message")
-        .compose(
-            message ->
-                names(message.users())
-                    .compose(
-                        names -> copy(from, message.state(), user -> names.getOrDefault(user, ""))))
-        .compose(copy -> send(to, copy));
+    return procedures.call(
+        () -> {
+          ChatMessage message =
+              writer.target(from, id, Actions::forward, "you cannot forward this message");
+          Map<Address, String> names = await(names(message.users()));
+          return await(send(to, await(copy(message, user -> names.getOrDefault(user, "")))));
+        });
   }
 
   /** What to send to forward a text. */
-  Future<Outgoing> copy(Recipient from, MessageState message, Function<Address, String> name) {
-    Content.Text text = (Content.Text) message.view().content();
-    List<FileUpload> copies = new ArrayList<>();
-    Future<?> copied = Future.succeededFuture();
-    for (Attachment file : text.files()) {
-      FileDownload download = FileDownload.of(from, message.message().author(), file);
-      copied = copied.compose(before -> files.copy(download)).map(copies::add);
-    }
-    return copied.map(all -> Outgoing.forwarding(text, copies, name));
+  Future<Outgoing> copy(ChatMessage message, Function<Address, String> name) {
+    // The names are read first, since they may belong to the caller's thread.
+    Outgoing text = Outgoing.forwarding((Content.Text) message.content(), name);
+    return procedures.call(
+        () -> {
+          Outgoing copy = text;
+          for (FileDownload file : message.downloads()) {
+            copy = copy.withFile(await(files.copy(file)));
+          }
+          return copy;
+        });
+  }
+
+  /**
+   * Saves one of the {@link ChatMessage#downloads} in a directory, under its name. If another file
+   * has that name, a number is added. Saving it again resumes, or finds the copy that is there.
+   *
+   * @return fails with {@link FileException} if the file is gone, incomplete or damaged
+   */
+  public Future<Path> save(FileDownload file, Path directory) {
+    return files.save(file, directory);
+  }
+
+  /** Fetches a file of at most 32 MiB into memory. */
+  public Future<byte[]> read(FileDownload file) {
+    return files.read(file);
+  }
+
+  /**
+   * The bytes of a file from one position to before another. The stream begins when it gets a
+   * handler, and stops when the handler is set to null.
+   */
+  public ReadStream<Buffer> stream(FileDownload file, long from, long to) {
+    return files.stream(file, from, to);
+  }
+
+  /** Ends an upload, so that its message fails. It has no effect once the message is on its way. */
+  public Future<Void> cancel(FileUpload file) {
+    return files.cancel(file);
   }
 
   /**
@@ -220,7 +336,7 @@ public final class ChatClient {
    * @param timer whole seconds; zero turns it off
    */
   public Future<Receipt> setTimer(Recipient chat, Duration timer) {
-    return writer.setTimer(chat, timer);
+    return change(chat, () -> new Content.Timer(timer)).map(Sent::receipt);
   }
 
   /**
@@ -233,28 +349,59 @@ public final class ChatClient {
 
   /** The time after which new messages in a chat disappear; zero for never. It asks the node. */
   public Future<Duration> timer(Recipient chat) {
-    return writer.timer(chat);
+    return procedures.call(() -> writer.timer(chat));
   }
 
   /**
    * The texts and files that others write to the user from now on, in all chats. An undecrypted
    * message comes when its key does. One that cannot be processed is left out. The log warns of
    * that, and of each outage. Use {@link #events} to see these too, or to resume after a restart.
+   *
+   * <p>The stream fails with a {@link MissingKeysException} if the user's keys were made or
+   * replaced on another device, since it could decrypt nothing. It also fails if the storage is
+   * damaged, and waits while the disk is full.
    */
   public ReadStream<ChatMessage> incoming() {
-    ChatFeed feed = new ChatFeed(client, reader);
-    return client.plain().events(null, event -> apply(feed, event).map(this::incoming));
+    return chatStream(
+        null,
+        (event, events) -> {
+          requireKeys(event);
+          return incoming(events);
+        });
+  }
+
+  private <T> ReadStream<T> chatStream(
+      @Nullable String after, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
+    ChatStream<T> stream = new ChatStream<>(this, after != null, select);
+    streams.add(stream);
+    return client.plain().events(after, stream);
+  }
+
+  /** Checks the keys after each connection, and when the user's identity has changed. */
+  private void requireKeys(LiveEvent event) {
+    boolean isOwnIdentity =
+        event instanceof LiveEvent.NewIdentity it && it.identity().author().equals(address());
+    if ((isOwnIdentity || event instanceof LiveEvent.Ready)
+        && await(client.keys().check().otherwiseEmpty()) instanceof KeyStatus.Elsewhere elsewhere) {
+      throw new MissingKeysException(elsewhere);
+    }
   }
 
   /** Events are the clock of a running client, so they also start its regular work. */
-  private Future<List<ChatEvent>> apply(ChatFeed feed, LiveEvent event) {
+  void doRegularWork(LiveEvent event) {
     cleaner.note(event);
     if (!(event instanceof LiveEvent.Interrupted)) {
       cleaner.runIfDue();
-      reader.eraseDue();
-      return feed.apply(event).andThen(done -> devices().tick());
+      eraseDue();
+      devices.tick();
     }
-    return feed.apply(event);
+  }
+
+  /** Erases in the background what is due. One run at a time is enough. */
+  void eraseDue() {
+    if (isErasing.compareAndSet(false, true)) {
+      procedures.start(reader::eraseDue).onComplete(done -> isErasing.set(false));
+    }
   }
 
   private List<ChatMessage> incoming(List<ChatEvent> events) {
@@ -291,25 +438,28 @@ public final class ChatClient {
 
   /**
    * The same after a cursor. The stream connects and reconnects as {@link
-   * ParleyClient#events(String)} does.
+   * ParleyClient#events(String)} does. After a {@link LiveEvent.Resync} the client compares all
+   * chats with the node, and tells the messages that it has missed.
    *
    * @param after the {@link ChatEvent#cursor} of the last event that was handled; null to begin now
    */
-  public ReadStream<ChatEvent> events(String after) {
-    ChatFeed feed = new ChatFeed(client, reader);
-    return client.plain().events(after, event -> apply(feed, event));
+  public ReadStream<ChatEvent> events(@Nullable String after) {
+    return chatStream(after, (event, events) -> events);
   }
 
   /**
    * Lists messages of a chat, after their edits, reactions and deletes. The limit counts the
-   * messages that people see. With a history, it answers from there if no node does.
+   * messages that people see. The client first fetches what it lacks for this page, and then reads
+   * its storage. So the page also has what nodes have deleted since, and it is there if no node
+   * answers.
    *
-   * <p>For a page in the past it reads the later messages too, to find their changes: each one once
-   * while the client runs, and at most 20 000 in a call. See {@link ChatPage#hasAllChanges}.
+   * <p>A page in the past needs the later messages too, since they may change it. One call fetches
+   * at most 20 000. See {@link ChatPage#hasAllChanges}.
+   *
+   * @return fails if no node answers and nothing is stored
    */
   public Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
-    return dialogs.messages(
-        with, filter, (chat, part) -> reader.messages(chat, part, PageFetch.MAX_REQUESTS));
+    return procedures.call(() -> reader.messages(with, filter));
   }
 
   /**
@@ -317,19 +467,30 @@ public final class ChatClient {
    * the latest 20 000 of the chat. Empty if it is not there, is hidden, or has disappeared.
    */
   public Future<Optional<ChatMessage>> message(Recipient chat, Hash id) {
-    return reader.find(chat, id);
+    return procedures.call(() -> reader.find(chat, id));
   }
 
   /**
-   * Lists conversations, latest activity first, without those that blocking hides. The unread
-   * counts are the node's, and include hidden messages. A preview shows its message after edits;
-   * that of a deleted message is a {@link Content.Delete}. A change moves no chat up within its
-   * page. The last page also has the contacts whose messages have expired, even above the limit.
+   * Lists conversations, latest activity first, without those that blocking hides. A preview shows
+   * its message after edits; that of a deleted message is a {@link Content.Delete}. The client
+   * counts the unread messages itself where it has them all, and otherwise takes the count of the
+   * node. The list also has the contacts whose messages have expired.
    *
    * @param after the {@code next} of the previous page, null for the first
    */
-  public Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
-    return reader.conversations(only, limit, after).compose(dialogs::rows);
+  public Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
+    return conversations(InboxFilter.ALL, limit, after);
+  }
+
+  /** Lists only accepted conversations, or only requests. */
+  @Internal
+  public Future<Answer<ConversationPage>> conversations(
+      InboxFilter only, int limit, @Nullable String after) {
+    return procedures.call(
+        () -> {
+          ChatReader.requireLimit(limit);
+          return new Conversations(reader).list(only, limit, after);
+        });
   }
 
   /**
@@ -338,16 +499,25 @@ public final class ChatClient {
    * groups, but not channels, that the user has accepted, and the people of the user's private
    * network. Show these chats with the accepted ones.
    */
+  @Internal
   public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
-    return new FellowChats(client).among(requests);
+    return procedures.call(() -> new FellowChats(client).among(requests));
   }
 
   /**
-   * Fetches all messages of the accepted chats into the history, the newest first. The next call
-   * goes on where one has ended.
+   * Fetches all messages of the accepted chats into the storage, the newest first, and hands back
+   * what the node has lost. The next call skips what the device has.
+   */
+  public Future<Void> fetchAll() {
+    return fetchAll(progress -> {}).mapEmpty();
+  }
+
+  /**
+   * The same with its progress.
    *
    * @param progress is called after each page, and must not block
    */
+  @Internal
   public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
     return fetch(chat -> true, progress);
   }
@@ -355,13 +525,35 @@ public final class ChatClient {
   /** The same for some of the accepted chats. */
   @Internal
   public Future<FetchProgress> fetch(Predicate<Recipient> chats, Consumer<FetchProgress> progress) {
-    return client
-        .plain()
-        .compute(() -> new Backfill(this, PageFetch.PAGE, progress, () -> true))
-        .compose(backfill -> backfill.run(chats));
+    return fetch(chats, progress, () -> true);
   }
 
-  /** Searches the history, and fails if there is none; see {@link ChatStorage#search}. */
+  /**
+   * @param isWanted the run ends after the present step when this is false
+   */
+  Future<FetchProgress> fetch(
+      Predicate<Recipient> chats, Consumer<FetchProgress> progress, BooleanSupplier isWanted) {
+    return procedures.call(
+        () -> {
+          // The ops that the device hands back may make further messages visible.
+          reader.sync.handBack();
+          await(devices.sync().otherwiseEmpty());
+          return new Backfill(reader, ChatReader.MAX_PAGE, isWanted).fetchAll(chats, progress);
+        });
+  }
+
+  /** How far {@link #fetchAll} has come: what a search has not seen yet. It asks no node. */
+  @Internal
+  public Future<FetchProgress> fetched() {
+    return procedures.call(() -> storage.coverage().progress());
+  }
+
+  /**
+   * Searches the stored messages of all chats, without those of blocked users. It asks no node. An
+   * edited message is found by its latest words.
+   *
+   * @param words a message must contain all of them, ignoring case and accents
+   */
   public Future<ChatPage> search(String words, MessageFilter filter) {
     return search(words, null, null, filter);
   }
@@ -371,21 +563,29 @@ public final class ChatClient {
    * empty.
    */
   public Future<ChatPage> search(
-      String words, Recipient chat, Address author, MessageFilter filter) {
-    return client
-        .plain()
-        .compute(
-            () ->
-                new ChatSearch(storage, client::knownGroupState, reader.nowMs())
-                    .search(words, chat, author, filter));
+      String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
+    return procedures.call(
+        () -> {
+          reader.eraseExpired();
+          return reader.view().search(words, chat, author, filter);
+        });
   }
 
   /**
    * Marks a chat as read up to a position, such as {@link ChatMessage#hlc}. Others in it learn
-   * that.
+   * that. Texts that arrived late are no longer unread either.
    */
   public Future<Receipt> markRead(Recipient chat, long position) {
-    return client.plain().markRead(chat, position);
+    return procedures.call(
+        () -> {
+          Receipt receipt = await(client.plain().markRead(chat, position));
+          ChatReader.tryToFetch(
+              () -> {
+                reader.sync.markRead(chat, position);
+                storage.history().markSeen(chat.chat(address()));
+              });
+          return receipt;
+        });
   }
 
   /**
@@ -401,7 +601,16 @@ public final class ChatClient {
    * the address too.
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
-    return reader.blocking().compose(blocking -> client.names(users).map(blocking::withoutHidden));
+    return procedures.call(() -> reader.blocking().withoutHidden(await(client.names(users))));
+  }
+
+  /**
+   * Sets the user's public name, of at most 64 bytes; an empty name removes it.
+   *
+   * @return fails with {@link Malformed} if it has control or invisible characters
+   */
+  public Future<Void> setName(String name) {
+    return client.setName(name);
   }
 
   /**
@@ -419,89 +628,126 @@ public final class ChatClient {
    * blocked. A picture proves nothing: anybody can copy it.
    */
   public Future<Optional<byte[]>> picture(Address user) {
-    return blocked()
-        .compose(
-            blocked ->
-                blocked.contains(user)
-                    ? Future.succeededFuture(Optional.<Identity>empty())
-                    : client.plain().identity(user))
-        .map(
-            found ->
-                found.flatMap(it -> IdentityBlob.parse(it.blob())).flatMap(IdentityBlob::picture));
+    return procedures.call(
+        () ->
+            reader.blocking().users().contains(user)
+                ? Optional.empty()
+                : await(client.plain().identity(user))
+                    .flatMap(it -> IdentityBlob.parse(it.blob()))
+                    .flatMap(IdentityBlob::picture));
   }
 
   /** The title, the members and the latest changes of a group or channel. */
   public Future<GroupDetails> group(Hash chat) {
-    return client
-        .groupState(chat)
-        .compose(state -> client.groupOps(chat).compose(ops -> details(state, ops)));
+    return procedures.call(
+        () -> {
+          GroupState state =
+              reader.sync.inGroup(new Recipient.Group(chat), () -> await(client.groupState(chat)));
+          return GroupDetails.of(state, client.knownGroupOps(chat), reader.blocking());
+        });
   }
 
-  private Future<GroupDetails> details(GroupState state, List<MemberOp> ops) {
-    return reader
-        .blocking()
-        .compose(blocking -> client.plain().compute(() -> GroupDetails.of(state, ops, blocking)));
+  /**
+   * Makes a link into a group or channel of which the user is an admin. If the user is an admin of
+   * the private network, it leads into that too.
+   *
+   * @param uses how many may join by it
+   * @param lifetime at most ten years
+   */
+  public Future<JoinLink> invite(Hash group, int uses, Duration lifetime) {
+    return procedures.call(
+        () -> await(links().forGroup(group, new LinkOptions(uses, lifetime))).link());
+  }
+
+  /**
+   * Joins the network and the group that a link leads to.
+   *
+   * @return the group, or the dialog with the link's maker; empty if it leads to the network alone.
+   *     It fails with {@link LinkRefusedException} if the link does not let the user in.
+   */
+  public Future<Optional<Recipient>> join(JoinLink link) {
+    return links().join(link).map(joined -> chatOf(link, joined));
+  }
+
+  private static Optional<Recipient> chatOf(JoinLink link, LinkPreview joined) {
+    if (link.form() == JoinLink.Form.PERSON) {
+      return Optional.of(new Recipient.Peer(Address.of(link.lead().toArray())));
+    }
+    return Optional.ofNullable(joined.group()).map(group -> new Recipient.Group(group.chat()));
+  }
+
+  /**
+   * Turns a link into a group off. Those who came by it stay.
+   *
+   * @return fails with {@link Malformed} if the group has no such link that the user may revoke,
+   *     and may fail with {@link ManyJoinsException}
+   */
+  public Future<Void> revoke(Hash group, JoinLink link) {
+    return procedures.run(
+        () -> {
+          Address key = link.key().address();
+          Link listed =
+              await(links().list(group)).stream()
+                  .filter(one -> one.address().equals(key))
+                  .findFirst()
+                  .orElseThrow(
+                      () -> new Malformed("link", "is not among those that you can revoke"));
+          await(links().revoke(listed));
+        });
   }
 
   /**
    * What a change has done to its group; empty if it has no effect, or if the user is not a member.
    */
+  @Internal
   public Future<Optional<GroupUpdate>> update(LiveEvent.GroupChange change) {
     MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()
         ? Future.succeededFuture(Optional.empty())
-        : client
-            .groupState(op.chat())
-            .compose(
-                state -> client.groupOps(op.chat()).map(ops -> GroupUpdate.of(op, state, ops)));
+        : procedures.call(
+            () ->
+                GroupUpdate.of(
+                    op, await(client.groupState(op.chat())), client.knownGroupOps(op.chat())));
   }
 
   /**
-   * Hides a user on all of this user's {@link #devices}: the dialog, the name, what the user writes
-   * in groups, and new groups to which the user adds this one. Nobody learns of it.
+   * Hides a user on all of this user's devices: the dialog, the name, what the user writes in
+   * groups, and new groups to which the user adds this one. Nobody learns of it.
    */
   public Future<Void> block(Address user) {
     return devices().setBlocked(List.of(user), true);
   }
 
   public Future<Void> unblock(Address user) {
-    return client
-        .plain()
-        .compute(
-            () -> {
-              List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
-              // The block may be that of an earlier key.
-              keys.removeIf(
-                  one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
-              keys.add(user);
-              return keys;
-            })
-        .compose(keys -> devices().setBlocked(keys, false));
+    return procedures.run(
+        () -> {
+          List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
+          // The block may be that of an earlier key.
+          keys.removeIf(one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
+          keys.add(user);
+          await(devices.setBlocked(keys, false));
+        });
   }
 
   /** The blocked users, ordered by address. */
   public Future<Set<Address>> blocked() {
-    return reader.blocking().map(Blocking::users);
+    return procedures.call(() -> reader.blocking().users());
   }
 
   /**
-   * Answers the key requests that the client has seen and asks for the keys that it has missed; see
-   * {@link EncryptedClient#settleKeys}. Then it closes the client's connections, and ends its
-   * streams.
+   * Answers the key requests that the client has seen and asks for the keys that it has missed.
+   * Then it closes the client's connections, and ends its streams.
    */
   public Future<Void> close() {
     Future<?> settled = client.settleKeys();
     return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
-        .transform(done -> nodes == null ? Future.succeededFuture() : nodes.saveWrites().mapEmpty())
-        .compose(saved -> client.plain().close());
+        .transform(done -> nodes.saveWrites())
+        .transform(saved -> procedures.start(storage::release))
+        .transform(released -> client.plain().close());
   }
 
   ChatStorage storage() {
     return storage;
-  }
-
-  ContinuedDialogs dialogs() {
-    return dialogs;
   }
 
   ChatReader reader() {

@@ -1,52 +1,69 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
+import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
-import dev.parley.client.Content;
+import dev.parley.client.EventMapper;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.content.Content;
+import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.StorageException;
+import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.Role;
-import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 
-/** Turns the events of one stream into {@link ChatEvent}s, one event after the other. */
+/**
+ * Stores the events of one stream, and turns them into {@link ChatEvent}s. It takes one event after
+ * the other, and blocks.
+ */
 final class ChatFeed {
 
-  private static final int MAX_WAITING = 256;
+  private static final int MAX_TOLD = 8_192;
   private static final int MAX_CHATS = 1_024;
-
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
 
-  private final EncryptedClient client;
+  /** Among how many of a chat's latest messages it looks for the one that a reply quotes. */
+  private static final int SEARCHED_FOR_QUOTE = 100;
+
   private final ChatReader reader;
+  private final EncryptedClient client;
+  private final DevicesClient devices;
   private final Address self;
+  private final MissedMessages missed;
 
-  /** The messages whose key is missing, oldest first. */
-  private final Deque<ChatMessage> waiting = new ArrayDeque<>();
+  /** The messages that it has told, so that it tells no other attempt of the same text. */
+  private final Map<Hash, Boolean> told = new BoundedMap<>(MAX_TOLD);
 
-  /** Whether the user has accepted a group to which a blocked user has added them. */
-  private final Map<Recipient, Boolean> accepted = new BoundedMap<>(MAX_CHATS);
+  /** Those whose key is missing, by chat. The store has them, however many they are. */
+  private final Map<Recipient, Map<Hash, Boolean>> waiting = new BoundedMap<>(MAX_CHATS);
 
   /** The chats that were searched for a quote. Once each, since a reply can name any id. */
   private final Map<Recipient, Boolean> searched = new BoundedMap<>(MAX_CHATS);
 
   /** The chats whose last event was given up. Their next one gets only a second attempt. */
   private final Map<Recipient, Boolean> givenUp = new BoundedMap<>(MAX_CHATS);
+
+  /** Whether the user has accepted a group to which a blocked user has added them. */
+  private final Map<Recipient, Boolean> accepted = new BoundedMap<>(MAX_CHATS);
 
   /** How often the current event has failed although the node answered another request. */
   private int failures;
@@ -56,74 +73,62 @@ final class ChatFeed {
   /** The highest number in {@link EncryptedClient#keyArrivals} that was told. */
   private long lastKeyArrival;
 
-  ChatFeed(EncryptedClient client, ChatReader reader) {
-    this.client = client;
+  /**
+   * @param isResumed whether the stream begins at a cursor, and not now
+   * @param wake see {@link EventMapper#attach}
+   */
+  ChatFeed(ChatReader reader, DevicesClient devices, boolean isResumed, Runnable wake) {
     this.reader = reader;
+    this.client = reader.client;
+    this.devices = devices;
     this.self = client.plain().address();
-    this.lastEventMs = client.plain().nowMs();
+    this.missed = new MissedMessages(reader, isResumed, wake);
+    this.lastEventMs = reader.nowMs();
     this.lastKeyArrival = client.keyArrivals().values().stream().reduce(0L, Math::max);
   }
 
-  /** Fails if the client is closed, or if the same event must be applied again later. */
-  Future<List<ChatEvent>> apply(LiveEvent event) {
-    return client
-        .note(event)
-        .compose(noted -> reader.devices().note(event))
-        .compose(noted -> reader.blocking())
-        .compose(
-            blocking ->
-                isHidden(event, blocking)
-                    .compose(
-                        hidden ->
-                            hidden
-                                ? Future.succeededFuture(List.<ChatEvent>of())
-                                : convert(event, blocking))
-                    .compose(events -> withDecrypted(events, event, blocking)))
-        .compose(events -> processed(event, events), failure -> failed(event, failure))
-        .map(events -> orCheckpoint(events, event.cursor()));
-  }
-
-  private Future<List<ChatEvent>> processed(LiveEvent event, List<ChatEvent> events) {
-    if (!(event instanceof LiveEvent.Interrupted)) {
+  /**
+   * Throws if the client is closed or its storage fails, or if the same event must be applied again
+   * later.
+   */
+  List<ChatEvent> apply(LiveEvent event) {
+    List<ChatEvent> events;
+    try {
+      events = convert(event);
+      if (!(event instanceof LiveEvent.Interrupted)) {
+        failures = 0;
+      }
+      if (event instanceof LiveEvent.NewMessage it) {
+        givenUp.remove(it.chat());
+      }
+    } catch (RuntimeException failure) {
+      if (failure instanceof StorageException || mustRetry(chatOf(event), failure)) {
+        throw failure;
+      }
       failures = 0;
+      events = List.of(new ChatEvent.Failed(event.cursor(), chatOf(event), failure));
     }
-    if (event instanceof NewMessage it) {
-      givenUp.remove(it.chat());
-    }
-    return Future.succeededFuture(events);
+    return orCheckpoint(events, event.cursor());
   }
 
   /**
    * An outage is waited out, however long it is. But a sender may find an event that always times
    * out or exceeds the rate limit, so failures count while the node answers other requests.
    */
-  private Future<List<ChatEvent>> failed(LiveEvent event, Throwable failure) {
+  private boolean mustRetry(Recipient chat, RuntimeException failure) {
     if (!isPassedOn(failure)) {
-      return skip(event, failure);
+      return false;
     }
-    Recipient chat = chatOf(event);
-    int allowed = allowedFailures(chat, failure);
-    return client
-        .plain()
-        .isServed()
-        .compose(
-            served -> {
-              if (!served || ++failures < allowed) {
-                return Future.failedFuture(failure);
-              }
-              if (chat != null) {
-                givenUp.put(chat, true);
-              }
-              return skip(event, failure);
-            });
-  }
-
-  private int allowedFailures(Recipient chat, Throwable failure) {
-    if (Retries.wasGivenUp(failure)) {
-      // The client has repeated the request already.
-      return 1;
+    // The client may have repeated the request already.
+    int allowed =
+        Retries.wasGivenUp(failure) ? 1 : givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
+    if (!await(client.plain().isServed()) || ++failures < allowed) {
+      return true;
     }
-    return givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
+    if (chat != null) {
+      givenUp.put(chat, true);
+    }
+    return false;
   }
 
   /** Whether a failure says nothing about the event, so that the cursor must stay before it. */
@@ -131,14 +136,8 @@ final class ChatFeed {
     return Retries.isTemporary(failure) || failure instanceof ClosedException;
   }
 
-  private Future<List<ChatEvent>> skip(LiveEvent event, Throwable failure) {
-    failures = 0;
-    return Future.succeededFuture(
-        List.of(new ChatEvent.Failed(event.cursor(), chatOf(event), failure)));
-  }
-
   private static Recipient chatOf(LiveEvent event) {
-    if (event instanceof NewMessage it) {
+    if (event instanceof LiveEvent.NewMessage it) {
       return it.chat();
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return it.chat();
@@ -148,7 +147,7 @@ final class ChatFeed {
 
   /** Hidden events must not let the cursor that the program has saved expire. */
   private List<ChatEvent> orCheckpoint(List<ChatEvent> events, String cursor) {
-    long nowMs = client.plain().nowMs();
+    long nowMs = reader.nowMs();
     if (events.isEmpty() && nowMs - lastEventMs < CHECKPOINT_MS) {
       return events;
     }
@@ -158,195 +157,190 @@ final class ChatFeed {
         : events;
   }
 
-  private Future<Boolean> isHidden(LiveEvent event, Blocking blocking) {
-    if (event instanceof NewMessage it) {
-      return isHidden(it.chat(), it.message().author(), blocking);
-    } else if (event instanceof LiveEvent.ReadPosition it) {
-      return isHidden(it.chat(), it.reader(), blocking);
-    } else if (event instanceof LiveEvent.Typing it) {
-      // A signal is not worth a retry.
-      return isHidden(it.chat(), it.author(), blocking)
-          .compose(hidden -> hidden ? Future.succeededFuture(true) : mayNotWrite(it))
-          .otherwise(true);
-    } else if (event instanceof LiveEvent.GroupChange it && !it.isOfNetwork()) {
-      if (it.op().target().equals(self)) {
-        // A new membership has to be accepted again.
-        accepted.remove(new Recipient.Group(it.op().chat()));
-      }
-      return blocking.hides(it.op())
-          ? Future.succeededFuture(true)
-          : isHiddenGroup(new Recipient.Group(it.op().chat()), it.op().author(), blocking);
+  private List<ChatEvent> convert(LiveEvent event) {
+    await(client.note(event));
+    if (event instanceof LiveEvent.Interrupted) {
+      return List.of(new ChatEvent.Other(event));
     }
-    return Future.succeededFuture(
-        event instanceof LiveEvent.NewIdentity it && blocking.hides(it.identity().author()));
-  }
-
-  private Future<Boolean> mayNotWrite(LiveEvent.Typing typing) {
-    if (!(typing.chat() instanceof Recipient.Group group)) {
-      return Future.succeededFuture(false);
-    }
-    return client
-        .groupState(group.chat())
-        .map(
-            state -> {
-              Role role = state.membership(typing.author()).role();
-              return role == null || role != Role.ADMIN && state.group().kind() == ChatKind.CHANNEL;
-            });
-  }
-
-  private Future<Boolean> isHidden(Recipient chat, Address author, Blocking blocking) {
-    return blocking.hides(chat, author)
-        ? Future.succeededFuture(true)
-        : isHiddenGroup(chat, author, blocking);
-  }
-
-  private Future<Boolean> isHiddenGroup(Recipient chat, Address author, Blocking blocking) {
-    if (author.equals(self)) {
-      // Whatever the user does in a group accepts it.
-      accepted.replace(chat, true);
-      return Future.succeededFuture(false);
-    }
-    return blocking
-        .isInvitation(client, chat)
-        .compose(
-            invited -> invited ? isAccepted(chat).map(yes -> !yes) : Future.succeededFuture(false));
-  }
-
-  private Future<Boolean> isAccepted(Recipient chat) {
-    Boolean known = accepted.get(chat);
-    return known != null
-        ? Future.succeededFuture(known)
-        : client.isListedAsAccepted(chat).andThen(listed -> accepted.put(chat, listed.result()));
-  }
-
-  private Future<List<ChatEvent>> convert(LiveEvent event, Blocking blocking) {
-    if (event instanceof NewMessage arrived && arrived.message().directive().isAddressed()) {
-      return Future.succeededFuture(List.of());
-    } else if (event instanceof NewMessage arrived) {
-      return client
-          .open(arrived.chat(), List.of(arrived.message()))
-          .compose(
-              read ->
-                  read.isEmpty()
-                      ? Future.succeededFuture(List.of(new ChatEvent.NotAllowed(event.cursor())))
-                      : show(arrived, read, blocking));
-    }
-    // Publishes the first keys, without which nobody can encrypt for this user.
-    Future<?> prepared =
-        event instanceof LiveEvent.Ready ? client.keys().status() : Future.succeededFuture();
-    return prepared.transform(done -> Future.succeededFuture(List.of(new ChatEvent.Other(event))));
-  }
-
-  private Future<List<ChatEvent>> show(
-      NewMessage arrived, List<ReadMessage> read, Blocking blocking) {
-    return reader
-        .show(arrived.chat(), read, blocking)
-        .compose(
-            shown ->
-                shown.isEmpty()
-                    ? Future.succeededFuture(List.of())
-                    : withQuote(shown.get(0)).map(message -> received(arrived.cursor(), message)));
-  }
-
-  private Future<ChatMessage> withQuote(ChatMessage message) {
-    return reader.lacksQuote(message) && searched.put(message.chat(), true) == null
-        ? reader.findQuote(message)
-        : Future.succeededFuture(message);
-  }
-
-  private List<ChatEvent> received(String cursor, ChatMessage message) {
+    missed.note(event);
+    await(devices.note(event));
+    boolean isHidden = isHidden(event, reader.blocking());
+    store(event, isHidden);
     List<ChatEvent> events = new ArrayList<>();
-    if (isChange(message)) {
-      addChange(message, cursor, events);
-    } else if (!message.isShown() && !message.read().awaitsKey()) {
-      events.add(new ChatEvent.Control(cursor, message));
-    } else if (message.isShown() && !message.state().hasDisappeared()) {
-      events.add(new ChatEvent.Received(cursor, message));
+    // All requests come before the first message counts as told, since a failure repeats the event.
+    List<Recipient> opened = openWaiting();
+    List<StoredMessage> found = missed.take();
+    opened.forEach(chat -> tellOpened(chat, event.cursor(), events));
+    for (StoredMessage message : found) {
+      Recipient chat = Recipient.of(message.read().message(), self);
+      StoreView view = reader.view();
+      if (view.isAccepted(reader.storage.chats().get(chat))
+          || !view.blocking.isInvitation(chat, view.facts(chat).group())) {
+        view.find(chat, message.id()).ifPresent(one -> tell(one, event.cursor(), events));
+      }
     }
-    if (message.read().awaitsKey()) {
-      await(message);
+    if (event instanceof LiveEvent.NewMessage it && !isHidden) {
+      tell(it, events);
+    } else if (!isHidden && !(event instanceof LiveEvent.Checkpoint)) {
+      events.add(new ChatEvent.Other(event));
     }
     return events;
   }
 
-  /** Above the limit, the author with the most waiting messages loses the oldest. */
-  private void await(ChatMessage message) {
-    waiting.add(message);
-    if (waiting.size() > MAX_WAITING) {
-      waiting.stream().collect(Collectors.groupingBy(ChatMessage::author)).values().stream()
-          .max(Comparator.comparingInt(List::size))
-          .ifPresent(most -> waiting.remove(most.get(0)));
+  private void store(LiveEvent event, boolean isHidden) {
+    if (event instanceof LiveEvent.NewMessage it
+        && !isHidden
+        && !it.message().directive().isAddressed()) {
+      reader.sync.arrived(it.chat(), it.message());
+      fetchQuote(it.chat(), it.message().key());
+    } else if (event instanceof LiveEvent.GroupChange it) {
+      reader.sync.arrived(it);
+    } else if (event instanceof LiveEvent.ReadPosition it) {
+      reader.sync.arrived(it);
+    } else if (event instanceof LiveEvent.Ready) {
+      reader.sync.connected();
+      // Publishes the first keys, without which nobody can encrypt for this user.
+      await(client.keys().status().otherwiseEmpty());
     }
   }
 
-  /** Puts first what the keys that have arrived since the last event decrypt. */
-  private Future<List<ChatEvent>> withDecrypted(
-      List<ChatEvent> later, LiveEvent event, Blocking blocking) {
-    Map<Recipient, Long> arrivals =
-        event instanceof LiveEvent.Interrupted ? Map.of() : client.keyArrivals();
+  /** A reply may answer a message from before this device was here. */
+  private void fetchQuote(Recipient chat, Hash id) {
+    History history = reader.storage.history();
+    FullMessage reply = history.find(chat.chat(self), id);
+    Hash quoted = reply == null ? null : reply.posted().content().refersTo();
+    if (quoted != null
+        && !history.has(chat.chat(self), quoted)
+        && searched.put(chat, true) == null) {
+      ChatReader.tryToFetch(() -> reader.sync.catchUp(chat).fetch(SEARCHED_FOR_QUOTE));
+    }
+  }
+
+  private boolean isHidden(LiveEvent event, Blocking blocking) {
+    if (event instanceof LiveEvent.NewMessage it) {
+      return isHidden(it.chat(), it.message().author(), blocking);
+    } else if (event instanceof LiveEvent.ReadPosition it) {
+      return isHidden(it.chat(), it.reader(), blocking);
+    } else if (event instanceof LiveEvent.Typing it) {
+      return isHidden(it, blocking);
+    } else if (event instanceof LiveEvent.GroupChange it && !it.isOfNetwork()) {
+      Recipient group = new Recipient.Group(it.op().chat());
+      if (it.op().target().equals(self)) {
+        // A new membership has to be accepted again.
+        accepted.remove(group);
+      }
+      return blocking.hides(it.op()) || isHiddenGroup(group, it.op().author(), blocking);
+    }
+    return event instanceof LiveEvent.NewIdentity it && blocking.hides(it.identity().author());
+  }
+
+  private boolean isHidden(LiveEvent.Typing typing, Blocking blocking) {
+    try {
+      if (isHidden(typing.chat(), typing.author(), blocking)) {
+        return true;
+      }
+      GroupState state =
+          typing.chat() instanceof Recipient.Group group
+              ? await(client.groupState(group.chat()))
+              : null;
+      return state != null && !state.group().mayWrite(state.membership(typing.author()).role());
+    } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
+      // A signal is not worth a retry.
+      return true;
+    }
+  }
+
+  private boolean isHidden(Recipient chat, Address author, Blocking blocking) {
+    return blocking.hides(chat, author) || isHiddenGroup(chat, author, blocking);
+  }
+
+  private boolean isHiddenGroup(Recipient chat, Address author, Blocking blocking) {
+    if (author.equals(self)) {
+      // Whatever the user does in a group accepts it.
+      accepted.replace(chat, true);
+      return false;
+    }
+    return !blocking.users().isEmpty()
+        && chat instanceof Recipient.Group group
+        && blocking.isInvitation(chat, await(client.groupState(group.chat()).otherwiseEmpty()))
+        && !accepted.computeIfAbsent(chat, any -> await(client.isListedAsAccepted(chat)));
+  }
+
+  /** Decrypts what the keys open that have arrived since the last event. Returns their chats. */
+  private List<Recipient> openWaiting() {
+    Map<Recipient, Long> arrivals = client.keyArrivals();
     List<Recipient> chats =
         arrivals.keySet().stream().filter(chat -> arrivals.get(chat) > lastKeyArrival).toList();
-    List<ChatMessage> opened = new ArrayList<>();
-    Future<?> done = Future.succeededFuture();
     for (Recipient chat : chats) {
-      List<Message> records =
-          waiting.stream()
-              .filter(one -> one.chat().equals(chat))
-              .map(one -> one.read().record())
-              .toList();
-      done = done.compose(before -> openAgain(chat, records, blocking)).map(opened::addAll);
+      RuntimeException failure = ChatReader.tryToFetch(() -> reader.sync.openWaiting(chat));
+      if (isPassedOn(failure)) {
+        throw failure;
+      }
     }
-    return done.map(
-        all -> {
-          lastKeyArrival = arrivals.values().stream().reduce(lastKeyArrival, Math::max);
-          List<ChatEvent> events = new ArrayList<>();
-          opened.forEach(earlier -> stopWaiting(earlier, event.cursor(), events));
-          chats.forEach(chat -> events.add(new ChatEvent.KeysArrived(event.cursor(), chat)));
-          events.addAll(later);
-          return events;
-        });
+    lastKeyArrival = arrivals.values().stream().reduce(lastKeyArrival, Math::max);
+    return chats;
   }
 
-  private static boolean isChange(ChatMessage message) {
-    return message.content().type().isChange()
-        || message.content() instanceof Content.Timer && message.isShown();
-  }
-
-  private void addChange(ChatMessage change, String cursor, List<ChatEvent> events) {
-    MessageState state = change.state();
-    if (change.content() instanceof Content.Timer
-        || reader.ledger(change.chat()).mayCount(state.message(), state.facts(), reader.nowMs())) {
-      events.add(new ChatEvent.Changed(cursor, change));
+  private void tellOpened(Recipient chat, String cursor, List<ChatEvent> events) {
+    StoreView view = reader.view();
+    Set<Hash> ids = waiting.getOrDefault(chat, new HashMap<>()).keySet();
+    for (Hash id : List.copyOf(ids)) {
+      ChatMessage message = view.find(chat, id).orElse(null);
+      if (message != null && message.read().awaitsKey()) {
+        continue;
+      }
+      ids.remove(id);
+      // It may turn out to be another attempt of a text that was told.
+      if (message != null && (message.id().equals(id) || told.put(message.id(), true) == null)) {
+        eventOf(message.withoutGap(), cursor, ChatEvent.Decrypted::new).ifPresent(events::add);
+      }
     }
+    events.add(new ChatEvent.KeysArrived(cursor, chat));
   }
 
-  private Future<List<ChatMessage>> openAgain(
-      Recipient chat, List<Message> earlier, Blocking blocking) {
-    if (earlier.isEmpty()) {
-      return Future.succeededFuture(List.of());
-    }
-    return reader
-        .open(chat, earlier, blocking)
-        .recover(
-            failure ->
-                isPassedOn(failure)
-                    ? Future.failedFuture(failure)
-                    : Future.succeededFuture(List.of()));
-  }
-
-  private void stopWaiting(ChatMessage earlier, String cursor, List<ChatEvent> events) {
-    if (earlier.read().awaitsKey()) {
+  private void tell(LiveEvent.NewMessage arrived, List<ChatEvent> events) {
+    Message record = arrived.message();
+    if (record.directive().isAddressed() || missed.isOld(record)) {
       return;
     }
-    waiting.removeIf(one -> one.id().equals(earlier.id()));
-    if (isChange(earlier)) {
-      addChange(earlier, cursor, events);
-    } else if (!earlier.isShown()) {
-      events.add(new ChatEvent.Control(cursor, earlier));
-    } else if (earlier.isShown()
-        && earlier.protection() instanceof Protection.Encrypted
-        && !earlier.state().hasDisappeared()) {
-      events.add(new ChatEvent.Decrypted(cursor, earlier));
+    StoreView view = reader.view();
+    if (view.isByStranger(arrived.chat(), record.author(), record.hlc())) {
+      events.add(new ChatEvent.NotAllowed(arrived.cursor()));
+    } else {
+      view.find(arrived.chat(), record.key())
+          .ifPresent(message -> tell(message, arrived.cursor(), events));
     }
+  }
+
+  private void tell(ChatMessage message, String cursor, List<ChatEvent> events) {
+    if (message.read().isForDevices() || told.put(message.id(), true) != null) {
+      return;
+    }
+    if (message.read().awaitsKey()) {
+      waiting
+          .computeIfAbsent(message.chat(), any -> new BoundedMap<>(MAX_TOLD))
+          .put(message.id(), true);
+    }
+    if (message.isShown() || !message.read().awaitsKey()) {
+      eventOf(message.withoutGap(), cursor, ChatEvent.Received::new).ifPresent(events::add);
+    }
+  }
+
+  /**
+   * @param ifShown makes the event for a message that people see
+   */
+  private Optional<ChatEvent> eventOf(
+      ChatMessage message, String cursor, BiFunction<String, ChatMessage, ChatEvent> ifShown) {
+    if (message.content().type().isChange()) {
+      return reader.view().mayCount(message.chat(), message.posted())
+          ? Optional.of(new ChatEvent.Changed(cursor, message))
+          : Optional.empty();
+    } else if (!message.isShown()) {
+      return Optional.of(new ChatEvent.Control(cursor, message));
+    }
+    return Optional.of(
+        message.content() instanceof Content.Timer
+            ? new ChatEvent.Changed(cursor, message)
+            : ifShown.apply(cursor, message));
   }
 }

@@ -129,7 +129,7 @@ public final class ChatList {
           .filter(chat -> chat != open)
           .forEach(chat -> chats.remove(chat.recipient));
     }
-    Chat chat = new Chat(recipient, reader, blocking.self());
+    Chat chat = new Chat(recipient, blocking.self(), reader::nowMs);
     chats.put(recipient, chat);
     return chat;
   }
@@ -142,7 +142,7 @@ public final class ChatList {
     return chats.values().stream().filter(chat -> !chat.accepted).toList();
   }
 
-  Optional<Chat> find(Recipient recipient) {
+  public Optional<Chat> find(Recipient recipient) {
     return Optional.ofNullable(chats.get(recipient));
   }
 

@@ -2,93 +2,164 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Mention;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
+import dev.parley.client.conversation.Actions;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
+import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileDownload;
-import dev.parley.client.history.Kept;
+import dev.parley.client.store.Position;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A verified and decrypted message. Its texts are not escaped.
- *
- * @param chat the recipient for an answer
- * @param own whether the user wrote it, here or on another device
- * @param content after its latest edit
- * @param quote the message that it answers; null if it is not a reply
- * @param read the message as it was written, and how it was encrypted; empty if it is deleted
- * @param state not a part of the stable API
+ * A verified and decrypted message, after its edits, reactions and deletes. Its texts are not
+ * escaped. Immutable.
  */
 @Stable
-public record ChatMessage(
-    Recipient chat,
-    boolean own,
-    Content content,
-    Quote quote,
-    ReadMessage read,
-    MessageState state) {
+@NullMarked
+public final class ChatMessage implements Comparable<ChatMessage> {
 
   /** The end of the year 9999. */
   private static final long LAST_MS = 253_402_300_799_999L;
 
-  @Internal
-  public ChatMessage {}
+  /** Messages that wait to be sent come after all others. */
+  static final long FIRST_PENDING = Long.MAX_VALUE - Integer.MAX_VALUE;
 
-  /** Applies the changes that a ledger knows, and adds the quote. */
-  static ChatMessage of(
-      Recipient chat, ReadMessage read, Ledger ledger, ChatFacts facts, long nowMs) {
-    MessageState state = MessageState.of(Kept.of(read, nowMs).posted(), ledger, facts, nowMs);
-    Content content = state.view().content();
+  /**
+   * What a device knows beside the message and its changes.
+   *
+   * @param missing the id of the text that is missing before it, or null
+   * @param remark see {@link ChatMessage#remark}; null for the usual one
+   */
+  record Notes(
+      @Nullable Quote quote,
+      @Nullable Hash missing,
+      boolean isLate,
+      boolean isUndelivered,
+      @Nullable String remark) {
+
+    static final Notes NONE = new Notes(null, null, false, false, null);
+  }
+
+  private final Recipient chat;
+  private final Posted posted;
+  private final List<Posted> changes;
+  private final ChatFacts facts;
+  private final MessageView view;
+  private final Notes notes;
+
+  /** Null while it waits to be sent. */
+  private final @Nullable ReadMessage read;
+
+  ChatMessage(
+      Recipient chat,
+      @Nullable ReadMessage read,
+      Posted posted,
+      List<Posted> changes,
+      ChatFacts facts,
+      MessageView view,
+      Notes notes) {
+    this.chat = chat;
+    this.read = read;
+    this.posted = posted;
+    this.changes = changes;
+    this.facts = facts;
+    this.view = view;
+    this.notes = notes;
+  }
+
+  /** A message without changes that is in no store. */
+  static ChatMessage of(Recipient chat, Posted posted, ChatFacts facts, long nowMs) {
     return new ChatMessage(
         chat,
-        read.record().author().equals(facts.self()),
-        content,
-        content.refersTo() == null ? null : ledger.quote(content.refersTo(), facts, nowMs),
-        state.view().state() == MessageView.State.SHOWN ? read : Kept.withoutContent(read),
-        state);
+        null,
+        posted,
+        List.of(),
+        facts,
+        MessageView.of(posted, List.of(), facts, nowMs),
+        Notes.NONE);
   }
 
-  /** A stream of events does not know what was written before it began. */
+  /** Applies the rules again at another time, and with further changes. */
+  ChatMessage with(List<Posted> more, long nowMs) {
+    List<Posted> all = Stream.concat(changes.stream(), more.stream()).toList();
+    return new ChatMessage(
+        chat, read, posted, all, facts, MessageView.of(posted, all, facts, nowMs), notes);
+  }
+
+  ChatMessage withQuote(@Nullable Quote quote) {
+    return with(new Notes(quote, notes.missing, notes.isLate, notes.isUndelivered, notes.remark));
+  }
+
+  ChatMessage withRemark(@Nullable String remark) {
+    return with(new Notes(notes.quote, notes.missing, notes.isLate, notes.isUndelivered, remark));
+  }
+
   ChatMessage withoutGap() {
-    return new ChatMessage(chat, own, content, quote, read, state.withoutGap());
+    return with(new Notes(notes.quote, null, notes.isLate, notes.isUndelivered, notes.remark));
   }
 
-  @Internal
-  @Override
-  public MessageState state() {
-    return state;
+  private ChatMessage with(Notes other) {
+    return new ChatMessage(chat, read, posted, changes, facts, view, other);
   }
 
+  /** The recipient for an answer. */
+  public Recipient chat() {
+    return chat;
+  }
+
+  /**
+   * If a text had to be signed again, this is the id of its first attempt. Each of them finds it.
+   */
   public Hash id() {
-    return read.record().key();
+    return posted.id();
   }
 
   public Address author() {
-    return read.record().author();
+    return posted.author();
+  }
+
+  /** Whether the user wrote it, here or on another device. */
+  public boolean own() {
+    return author().equals(facts.self());
+  }
+
+  /** What it says, after its latest edit. It is an empty text if it was deleted. */
+  public Content content() {
+    return view.content();
+  }
+
+  /** The message that it answers; null if it is not a reply. */
+  public @Nullable Quote quote() {
+    return content().refersTo() == null ? null : notes.quote;
   }
 
   /** The users whose names are shown with it: its author, and whom it quotes, mentions or names. */
   public List<Address> users() {
     List<Address> users = new ArrayList<>(List.of(author()));
+    Quote quote = quote();
     if (quote != null && quote.isKnown()) {
       users.add(quote.author());
     }
-    if (state.view().admin() != null) {
-      users.add(state.view().admin());
+    if (view.admin() != null) {
+      users.add(view.admin());
     }
     Stream.concat(
-            content.markup().mentions().stream(),
+            content().markup().mentions().stream(),
             quote == null ? Stream.empty() : quote.mentions().stream())
         .filter(one -> !one.isAll())
         .map(Mention::user)
@@ -98,71 +169,199 @@ public record ChatMessage(
 
   /** Its position in the chat. */
   public long hlc() {
-    return read.record().hlc();
+    return posted.hlc();
   }
 
   /** When its author signed it. */
   public Instant time() {
-    return time(read.record().signed().originTs());
+    return time(posted.ts());
   }
 
   /** Converts a time that somebody else has chosen into one that can be formatted. */
+  @Internal
   public static Instant time(long unixMs) {
     return Instant.ofEpochMilli(Math.max(0, Math.min(unixMs, LAST_MS)));
   }
 
+  static @Nullable Instant timeOrNull(long unixMs) {
+    return unixMs == 0 ? null : time(unixMs);
+  }
+
   /** Its text; empty if it has none. */
   public String text() {
-    return content.text();
+    return content().text();
   }
 
   /** The attached files; empty if there are none. */
   public List<Attachment> files() {
-    return content instanceof Content.Text text ? text.files() : List.of();
+    return content() instanceof Content.Text text ? text.files() : List.of();
   }
 
-  /** A new download for each of its files, which {@link ChatClient#files} can fetch. */
+  /** A new download for each of its files, which {@link ChatClient#save} can fetch. */
   public List<FileDownload> downloads() {
     return files().stream().map(file -> FileDownload.of(chat, author(), file)).toList();
   }
 
   /** When its author last edited it; null for never. */
-  public Instant editedAt() {
-    return state.editedAt();
+  public @Nullable Instant editedAt() {
+    return timeOrNull(view.editedAt());
   }
 
   public Reactions reactions() {
-    return state.view().reactions();
+    return view.reactions();
   }
 
   /** Its author or an admin, if one has deleted it; its text is empty then. Otherwise null. */
-  public Address deletedBy() {
-    return state.deletedBy();
+  public @Nullable Address deletedBy() {
+    return switch (view.state()) {
+      case HIDDEN, DELETED -> view.admin() == null ? author() : view.admin();
+      case SHOWN, DISAPPEARED -> null;
+    };
   }
 
   /** When its timer runs out; null if it has none. */
-  public Instant disappearsAt() {
-    return state.disappearsAt();
+  public @Nullable Instant disappearsAt() {
+    return timeOrNull(view.disappearsAt());
   }
 
   /** Whether its author's previous message is missing: the node does not list it. */
   public boolean missingBefore() {
-    return state.missingBefore();
+    return missing() != null;
+  }
+
+  @Nullable Hash missing() {
+    return view.state() == MessageView.State.SHOWN ? notes.missing : null;
+  }
+
+  /** Whether it reached this device after the user had read the chat beyond its place. */
+  public boolean isLate() {
+    return notes.isLate;
+  }
+
+  /**
+   * Whether the node has lost this message of the user, and refuses to take it back for now. The
+   * client goes on offering it.
+   */
+  public boolean isUndelivered() {
+    return notes.isUndelivered;
   }
 
   /** Whether somebody else mentions the user in it. */
   public boolean mentionsUser() {
-    return state.view().mentionsUser();
+    return view.mentionsUser();
   }
 
+  /** Whether it was sent encrypted. Otherwise every node could read it. */
+  public boolean isEncrypted() {
+    return !(protection() instanceof Protection.None);
+  }
+
+  @Internal
   public Protection protection() {
-    return read.protection();
+    if (read != null) {
+      return read.protection();
+    }
+    return posted.isEncrypted()
+        ? new Protection.Encrypted(posted.isShared())
+        : new Protection.None();
   }
 
   /** Whether people see it. Otherwise it is a control message between clients. */
   public boolean isShown() {
     // A group's timer is in its ops.
-    boolean isMisplaced = content instanceof Content.Timer && chat instanceof Recipient.Group;
-    return !read.isSilent() && !isMisplaced;
+    boolean isMisplaced = content() instanceof Content.Timer && chat instanceof Recipient.Group;
+    return (read == null || !read.isSilent()) && !isMisplaced;
+  }
+
+  /** Whether it waits in the outbox of a {@link ChatModel}. */
+  @Internal
+  public boolean isPending() {
+    return hlc() >= FIRST_PENDING;
+  }
+
+  /** Whether it is a text whose key is missing. Show such texts in a row as one line. */
+  @Internal
+  public boolean isUndecrypted() {
+    return read != null && read.lacksKey() && deletedBy() == null;
+  }
+
+  /** A warning about its encryption or its delivery, or why it is not sent yet. It may be empty. */
+  @Internal
+  public String remark() {
+    if (notes.remark != null) {
+      return notes.remark;
+    } else if (notes.isUndelivered) {
+      return "not delivered";
+    } else if (protection() instanceof Protection.Unreadable unreadable) {
+      return deletedBy() == null ? unreadable.reason().toString() : "";
+    }
+    return protection() instanceof Protection.None
+        ? "not encrypted"
+        : notes.isLate ? "arrived late" : "";
+  }
+
+  /** What the user can do with it; nothing while it is pending. */
+  @Internal
+  public Actions actions() {
+    return isPending() ? new Actions(false, false, false, false) : Actions.of(posted, view, facts);
+  }
+
+  /** The message as it was written, without its edits. It has no content if it is deleted. */
+  @Internal
+  public ReadMessage read() {
+    ReadMessage sent = Objects.requireNonNull(read, "the message waits to be sent");
+    return view.state() == MessageView.State.SHOWN ? sent : sent.withoutContent();
+  }
+
+  @Internal
+  public MessageView view() {
+    return view;
+  }
+
+  Posted posted() {
+    return posted;
+  }
+
+  boolean hasDisappeared() {
+    return view.state() == MessageView.State.DISAPPEARED;
+  }
+
+  /** The signed time of the user's latest change of this message; 0 if there is none. */
+  long lastOwnChange() {
+    return changes.stream()
+        .filter(change -> change.author().equals(facts.self()))
+        .mapToLong(Posted::ts)
+        .max()
+        .orElse(0);
+  }
+
+  Position position() {
+    return Position.of(hlc(), id());
+  }
+
+  /** The order in a chat. */
+  @Override
+  public int compareTo(ChatMessage other) {
+    int order = Long.compare(hlc(), other.hlc());
+    return order == 0 ? id().compareTo(other.id()) : order;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ChatMessage that
+        && compareTo(that) == 0
+        && view.equals(that.view)
+        && notes.equals(that.notes);
+  }
+
+  @Override
+  public int hashCode() {
+    return id().hashCode();
+  }
+
+  /** It has no text, so that a log never contains one. */
+  @Override
+  public String toString() {
+    return "ChatMessage[" + id() + " by " + author() + "]";
   }
 }

@@ -1,11 +1,10 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.files.FileDownload;
 import dev.parley.protocol.Address;
@@ -64,6 +63,9 @@ public final class ChatModel {
 
     default void connected() {}
 
+    /** The model has applied a live event. It may still be loading the names for it. */
+    default void applied(ChatEvent event) {}
+
     /** Another device of the user is new in the list of {@link ChatList#settings}. */
     default void newDevice() {}
 
@@ -97,22 +99,21 @@ public final class ChatModel {
     default void failed(Throwable failure) {}
   }
 
-  /** Later messages wait for files of up to this many bytes, and so keep their order. */
-  private static final long SMALL_FILES_BYTES = 2_000_000;
-
   final ChatClient client;
   final Listener listener;
   final Address self;
   final Names names;
   final ChatList chats;
   final Loader loader;
+  final RowUpdates rows = new RowUpdates(this);
   final RequestCheck requests;
   final Outbox outbox;
 
-  /** For messages with large files, so that the others do not wait for them. */
-  final Outbox uploads;
-
   final Typists typists;
+
+  /** Whether an op may have made earlier messages visible since {@link BackgroundFetch} began. */
+  boolean mayLackMessages;
+
   Connection connection = Connection.CONNECTING;
 
   /** For each other node, the time up to which it is known to have the same messages. */
@@ -124,6 +125,7 @@ public final class ChatModel {
   private final Executor thread;
   private final LiveFeed feed;
   private final Runnable settingsChanged;
+  private final Consumer<Recipient> storeChanged;
 
   /** The results that were passed to {@link #use} and are not handled yet. */
   private final AtomicInteger pending = new AtomicInteger();
@@ -142,22 +144,30 @@ public final class ChatModel {
     this.loader = new Loader(this, marksRead);
     this.requests = new RequestCheck(this);
     this.outbox = new Outbox(this);
-    this.uploads = new Outbox(this);
+
     this.typists = new Typists(this, thread, marksRead);
     this.feed = new LiveFeed(this);
     this.settingsChanged = loader::loadSettings;
+    this.storeChanged =
+        changed ->
+            use(
+                Future.succeededFuture(changed),
+                chat -> chats.find(chat).ifPresent(loader::reload));
   }
 
   /** Connects, and loads the conversations. Any thread may call it. */
   public void start() {
     client.reader().watchSettings(settingsChanged);
+    client.reader().sync.watch(storeChanged);
     loader.loadSettings();
+    use(Future.succeededFuture(), started -> outbox.load());
     feed.start();
   }
 
   /** Disconnects. Any thread may call it. */
   public void stop() {
     client.reader().unwatchSettings(settingsChanged);
+    client.reader().sync.unwatch(storeChanged);
     feed.stop();
   }
 
@@ -178,13 +188,12 @@ public final class ChatModel {
   /** Tries again to send what waits for a connection, or for the key of a peer. */
   void sendWaiting() {
     outbox.retry();
-    uploads.retry();
   }
 
-  /** Removes the messages whose timer has run out, from the chats and from the history. */
+  /** Removes the messages whose timer has run out, from the chats and from the storage. */
   public void removeDisappeared() {
-    chats.all().forEach(chat -> chat.changes.applyTime());
-    client.reader().eraseDue();
+    chats.all().forEach(Chat::show);
+    client.eraseDue();
   }
 
   public ChatClient client() {
@@ -213,19 +222,24 @@ public final class ChatModel {
   }
 
   /** The number of nodes that are known to have a stored message. */
-  public int copies(Entry entry) {
+  public int copies(ChatMessage entry) {
     long ms = Hlc.physicalMs(entry.hlc());
     return 1 + (int) equalSince.stream().filter(since -> since > ms).count();
   }
 
   /** Empty unless the peer of a dialog has read the message. */
-  public Optional<ReadReceipt> receipt(Chat chat, Entry entry) {
+  public Optional<ReadReceipt> receipt(Chat chat, ChatMessage entry) {
     return chat.receipt(entry, kept);
   }
 
   /** Opens a conversation, loads its newest messages, and marks it as read. */
   public void open(Chat chat) {
     loader.open(chat);
+  }
+
+  /** Leaves the open conversation, so that none is open. */
+  public void closeChat() {
+    chats.open(null);
   }
 
   /** Adds a group that the user has just created to the list. */
@@ -277,70 +291,64 @@ public final class ChatModel {
   }
 
   /**
-   * Sends a message after those that wait, as soon as there is a connection; false if too many
-   * wait.
+   * Sends a message after those that wait, as soon as there is a connection, also in the next
+   * program; false if too many wait.
    */
   public boolean send(Chat chat, Outgoing message) {
-    long bytes = message.files().stream().mapToLong(upload -> upload.file().size()).sum();
-    return (bytes > SMALL_FILES_BYTES ? uploads : outbox).send(chat, message);
+    return outbox.add(chat, message, message.content());
+  }
+
+  /** The number of messages and changes that wait to be sent. */
+  public int unsent() {
+    return outbox.size();
   }
 
   /**
    * Cancels a chat's messages that have files or wait for the peer's key; false if there are none.
    */
   public boolean cancel(Chat chat) {
-    boolean small = outbox.cancel(chat);
-    return uploads.cancel(chat) || small;
+    return outbox.cancel(chat);
   }
 
   /**
    * Reacts to a message; an empty emoji takes the reaction back. Like the other changes, it shows
    * at once and waits for a connection.
    *
-   * @return false if too many messages wait, or if {@link Entry#actions} does not allow it
+   * @return false if too many messages wait, or if {@link ChatMessage#actions} does not allow it
    */
-  public boolean react(Chat chat, Entry entry, String emoji) {
+  public boolean react(Chat chat, ChatMessage entry, String emoji) {
     return entry.actions().react()
-        && outbox.change(chat, new Content.Reaction(entry.id(), emoji), List.of(entry.state()));
+        && outbox.add(chat, null, new Content.Reaction(entry.id(), emoji));
   }
 
   /** Replaces the text of one of the user's messages. Only that of a file may be empty. */
-  public boolean edit(Chat chat, Entry entry, String text, Markup markup) {
+  public boolean edit(Chat chat, ChatMessage entry, String text, Markup markup) {
     return entry.actions().edit()
         && (!text.isEmpty() || !entry.files().isEmpty())
-        && outbox.change(chat, new Content.Edit(entry.id(), text, markup), List.of(entry.state()));
+        && outbox.add(chat, null, new Content.Edit(entry.id(), text, markup));
   }
 
   /** Deletes 1 to 16 messages for everybody, and withdraws the user's files in them. */
-  public boolean delete(Chat chat, Collection<Entry> entries) {
-    List<Attachment> own =
-        entries.stream()
-            .filter(entry -> entry.author().equals(self))
-            .flatMap(entry -> entry.files().stream())
-            .toList();
+  public boolean delete(Chat chat, Collection<ChatMessage> entries) {
     return entries.stream().allMatch(entry -> entry.actions().delete())
-        && outbox.change(
-            chat,
-            new Content.Delete(entries.stream().map(Entry::id).toList()),
-            entries.stream().map(Entry::state).toList(),
-            own);
+        && outbox.add(
+            chat, null, new Content.Delete(entries.stream().map(ChatMessage::id).toList()));
   }
 
   /** Sets the time after which new messages disappear; zero for never. */
   public boolean setTimer(Chat chat, Duration timer) {
-    return outbox.change(chat, new Content.Timer(timer), List.of());
+    return outbox.add(chat, null, new Content.Timer(timer));
   }
 
   /** Sends a copy of a message to a chat. Files are downloaded first, which needs a connection. */
-  public boolean forward(Chat from, Entry entry, Chat to) {
+  public boolean forward(ChatMessage entry, Chat to) {
     if (!entry.actions().forward()) {
       return false;
     } else if (entry.files().isEmpty()) {
-      return send(
-          to, Outgoing.forwarding((Content.Text) entry.content(), List.of(), names::chosen));
+      return send(to, Outgoing.forwarding((Content.Text) entry.content(), names::chosen));
     }
     use(
-        client.copy(from.recipient, entry.state(), names::chosen),
+        client.copy(entry, names::chosen),
         copy -> {
           if (!send(to, copy)) {
             listener.refused(to, copy, new Malformed("too many messages are waiting to be sent"));
@@ -354,7 +362,7 @@ public final class ChatModel {
    *
    * @param found gets it, or nothing if it is not among those that a chat can hold
    */
-  public void loadUntil(Chat chat, Hash id, Consumer<Optional<Entry>> found) {
+  public void loadUntil(Chat chat, Hash id, Consumer<Optional<ChatMessage>> found) {
     loader.loadUntil(chat, id, found);
   }
 
@@ -404,7 +412,7 @@ public final class ChatModel {
    * Whether the model is neither loading nor sending. Events may still be on their way, and
    * messages may wait for a connection. Any thread may call it.
    */
-  boolean idle() {
+  public boolean idle() {
     return pending.get() == 0;
   }
 }

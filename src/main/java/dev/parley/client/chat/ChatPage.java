@@ -1,9 +1,12 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of messages, after their edits, reactions and deletes. It lacks those that blocking hides,
@@ -15,15 +18,16 @@ import java.util.List;
  * @param peerRead how far the peer of a dialog has read, as the node says; null if unknown
  * @param readPosition the position that marks this page as read, also its hidden messages in a
  *     group; 0 if there is nothing to mark
- * @param hasAllChanges false if the page is from the history alone, or so far in the past that not
+ * @param hasAllChanges false if no node has answered, or if the page is so far in the past that not
  *     all later messages were read: then it may show what was edited or deleted since
  */
 @Stable
+@NullMarked
 public record ChatPage(
     List<ChatMessage> all,
     List<Rejected> rejected,
-    String next,
-    ReadPosition peerRead,
+    @Nullable String next,
+    @Internal @Nullable ReadPosition peerRead,
     long readPosition,
     boolean hasAllChanges) {
 

@@ -1,144 +1,87 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.Content;
-import dev.parley.client.ConversationPage;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
+import dev.parley.client.UnconfirmedException;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
-import dev.parley.client.devices.DeviceMap;
-import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.e2ee.ReadPage;
-import dev.parley.client.history.Answer;
-import dev.parley.client.history.HistoryClient;
-import dev.parley.client.history.Kept;
-import dev.parley.client.history.LocalHistory;
-import dev.parley.client.history.UndecryptedMessages;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StorageException;
+import dev.parley.client.sync.CatchUp;
+import dev.parley.client.sync.DeviceSync;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Message;
-import io.vertx.core.Future;
-import java.io.UncheckedIOException;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads messages and conversations, and applies their changes and blocking. Thread-safe. */
+/**
+ * Reads messages: it catches up with the node as far as it has to, and then shows the store.
+ * Thread-safe; the methods block.
+ */
 final class ChatReader {
 
-  /** How many earlier messages of the history are searched for the one that a reply answers. */
-  private static final int MAX_SEARCHED = 2_000;
+  static final int MAX_PAGE = 500;
 
-  /** How many of the latest messages are searched first for one with a certain id. */
-  private static final int FIRST_SEARCHED = 100;
+  /** The most requests for the messages of one chat in one call. */
+  private static final int MAX_STEPS = 44;
 
-  private final EncryptedClient client;
-  private final ChatStorage storage;
+  final EncryptedClient client;
+  final ChatStorage storage;
+  final DeviceSync sync;
+  final ContinuedDialogs dialogs;
+
   private final Address self;
-  private final Ledgers ledgers = new Ledgers();
-  private final ChatNotes notes;
-  private final DevicesClient devices;
-  private final SharedRows rows;
-  private final ListPreviews previews = new ListPreviews(this);
-  private volatile Blocking lastRead;
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
-
-  /** Null if no history is kept. */
-  private final HistoryClient history;
+  private volatile Blocking lastRead;
 
   ChatReader(EncryptedClient client, ChatStorage storage) {
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();
-    this.notes = new ChatNotes(storage.notes(), storage.shared(), self, this::nowMs);
-    this.devices = new DevicesClient(client, storage.shared(), this::blocking);
-    this.rows = new SharedRows(client, storage.shared());
-    this.history =
-        storage.history() == null
-            ? null
-            : HistoryClient.of(client, storage.history().withClock(this::nowMs));
+    this.sync = new DeviceSync(client, storage);
+    this.dialogs = new ContinuedDialogs(client, storage.shared());
+  }
+
+  long nowMs() {
+    return client.plain().nowMs();
+  }
+
+  /** The store as it is now. */
+  StoreView view() {
+    return new StoreView(storage, blocking(), client::knownGroupState, nowMs());
   }
 
   /** Reads the shared settings. If they have changed, it applies them and tells the watchers. */
-  Future<Blocking> blocking() {
-    return client.plain().compute(this::readBlocking);
-  }
-
-  private synchronized Blocking readBlocking() {
+  synchronized Blocking blocking() {
     SharedSettings settings = storage.shared().read();
     Set<Address> users = withNewKeys(settings.blocked());
     if (lastRead == null || lastRead.settings() != settings || !lastRead.users().equals(users)) {
-
-      eraseDeleted(settings);
+      eraseDeleted(settings, lastRead == null ? SharedSettings.NONE : lastRead.settings());
       lastRead = new Blocking(self, users, settings);
       watchers.forEach(Runnable::run);
     }
     return lastRead;
-  }
-
-  private void eraseDeleted(SharedSettings settings) {
-    try {
-      if (history != null) {
-        history.history().eraseDeleted(settings);
-      }
-    } catch (UncheckedIOException e) {
-      // The messages are hidden, and the next change or start tries again.
-    }
-  }
-
-  /** Whether the user sees a chat among the accepted ones, and not as a request. */
-  static Future<Boolean> isAccepted(EncryptedClient client, DeviceMap shared, Recipient chat) {
-    return client
-        .plain()
-        .compute(shared::read)
-        .compose(
-            settings -> {
-              if (chat instanceof Recipient.Peer peer
-                  && settings.blocked().contains(peer.address())) {
-                return Future.succeededFuture(false);
-              }
-              return (chat instanceof Recipient.Peer && settings.isAccepted(chat, 0)
-                      ? Future.succeededFuture(true)
-                      : client.isAccepted(chat))
-                  .compose(
-                      accepted ->
-                          accepted
-                              ? Future.succeededFuture(true)
-                              : new FellowChats(client)
-                                  .among(List.of(chat))
-                                  .map(found -> found.contains(chat)));
-            });
-  }
-
-  /** The result of the latest call of {@link #blocking}. */
-  Blocking lastBlocking() {
-    return lastRead;
-  }
-
-  DevicesClient devices() {
-    return devices;
-  }
-
-  SharedRows rows() {
-    return rows;
   }
 
   /** Nobody escapes a block by a new key. */
@@ -150,6 +93,21 @@ final class ChatReader {
     return all;
   }
 
+  private void eraseDeleted(SharedSettings settings, SharedSettings before) {
+    try {
+      settings
+          .deletedSince(before)
+          .forEach(chat -> storage.history().eraseDeleted(chat, self, settings));
+    } catch (StorageException e) {
+      // The messages are hidden, and the next start tries again.
+    }
+  }
+
+  /** The result of the latest call of {@link #blocking}. It does not block. */
+  Blocking lastBlocking() {
+    return lastRead;
+  }
+
   /** The watcher runs on any thread, when a read finds that the shared settings have changed. */
   void watchSettings(Runnable watcher) {
     watchers.add(watcher);
@@ -159,441 +117,203 @@ final class ChatReader {
     watchers.remove(watcher);
   }
 
-  Ledger ledger(Recipient chat) {
-    return ledgers.of(chat);
-  }
-
-  ChatNotes notes() {
-    return notes;
-  }
-
-  long nowMs() {
-    return client.plain().nowMs();
-  }
-
-  /** What the rules need to know about a chat, without asking the node. */
-  Future<ChatFacts> facts(Recipient chat) {
-    return blocking().compose(blocking -> client.plain().compute(() -> facts(chat, blocking)));
-  }
-
-  private ChatFacts facts(Recipient chat, Blocking blocking) {
-    return blocking.facts(chat, client::knownGroupState);
-  }
-
-  Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
-    Future<ConversationPage> asked =
-        client
-            .conversations(only, limit, after)
-            .compose(rows::withoutSettings)
-            .compose(previews::apply)
-            .compose(rows::apply);
-    Future<Answer<ConversationPage>> listed =
-        history == null
-            ? asked.map(ChatReader::fromNode)
-            : history.conversations(only, limit, after, asked);
-    return listed
-        .compose(answer -> rows.complete(answer, only, limit, after))
-        .compose(
-            answer -> answer.isLocal() ? Future.succeededFuture(answer) : eraseDue().map(answer))
-        .compose(
-            answer ->
-                blocking()
-                    .compose(blocking -> blocking.filter(client, answer.page().conversations()))
-                    .map(shown -> answer.with(new ConversationPage(shown, answer.page().next()))));
-  }
-
   /**
-   * @param requests see {@link PageFetch#MAX_REQUESTS}
-   */
-  Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter, int requests) {
-    boolean isNewest = filter.after() == null && !filter.oldestFirst();
-    return (isNewest ? openStored(with) : Future.succeededFuture())
-        .compose(opened -> fetch(with, filter, requests));
-  }
-
-  /** Moves the stored messages whose key has come into the history. It never fails. */
-  private Future<Void> openStored(Recipient with) {
-    if (history == null) {
-      return Future.succeededFuture();
-    }
-    UndecryptedMessages stored = history.history().undecrypted();
-    return client
-        .plain()
-        .compute(() -> stored.of(with.chat(self)))
-        .compose(
-            records ->
-                records.isEmpty()
-                    ? Future.<Void>succeededFuture()
-                    : client
-                        .open(with, records)
-                        .compose(read -> client.plain().compute(() -> store(with, records, read))))
-        .otherwiseEmpty();
-  }
-
-  private Void store(Recipient with, List<Message> records, List<ReadMessage> read) {
-    List<ReadMessage> opened = read.stream().filter(one -> !one.awaitsKey()).toList();
-    notes.change(with, note -> note.with(opened, self, nowMs()));
-    history.history().add(opened);
-    Set<Hash> done =
-        records.stream().map(Message::key).collect(Collectors.toCollection(HashSet::new));
-    read.stream().filter(ReadMessage::awaitsKey).forEach(one -> done.remove(one.record().key()));
-    history.history().undecrypted().removeIf(with.chat(self), one -> done.contains(one.key()));
-    return null;
-  }
-
-  /** The ledger, which knows that it lacks changes if a key has arrived. */
-  private Ledger ledgerForFetching(Recipient chat) {
-    Ledger ledger = ledger(chat);
-    ledger.noteKeys(client.keyArrivals().getOrDefault(chat, 0L));
-    return ledger;
-  }
-
-  private Future<Answer<ChatPage>> fetch(Recipient with, MessageFilter filter, int requests) {
-    Ledger ledger = ledgerForFetching(with);
-    AtomicBoolean isSaved = new AtomicBoolean(true);
-    PageFetch fetch =
-        new PageFetch(
-            client, with, ledger, requests, changes -> isSaved.compareAndSet(true, save(changes)));
-    AtomicLong checkedTo = new AtomicLong();
-    Future<ReadPage> asked =
-        fetch
-            .fetch(filter)
-            .compose(
-                page -> updateHistory(with, filter, fetch).onSuccess(checkedTo::set).map(page));
-    return (history == null
-            ? asked.map(ChatReader::fromNode)
-            : history.messages(with, filter, asked))
-        .compose(
-            answer -> answer.isLocal() ? Future.succeededFuture(answer) : eraseDue().map(answer))
-        .compose(
-            answer ->
-                blocking()
-                    .compose(
-                        blocking ->
-                            client
-                                .plain()
-                                .compute(
-                                    () -> {
-                                      ReadPage page = answer.page();
-                                      long checked =
-                                          answer.failure() == null && isSaved.get()
-                                              ? checkedTo.get()
-                                              : 0;
-                                      notes.change(
-                                          with,
-                                          note ->
-                                              note.with(page.messages(), self, nowMs())
-                                                  .withHistoryCheckedTo(checked));
-                                      boolean isComplete =
-                                          !answer.isLocal() && fetch.finish(filter, page);
-                                      return answer.with(
-                                          page(with, filter, page, isComplete, ledger, blocking));
-                                    })));
-  }
-
-  /**
-   * With the newest page, reads what was written since the last time. It may delete stored
-   * messages.
+   * Runs requests whose answers go into the store, which can be read without them too.
    *
-   * @return the hlc up to which the history knows all changes then, or 0
+   * @return why they have failed; null if they have not
    */
-  private Future<Long> updateHistory(Recipient with, MessageFilter filter, PageFetch fetch) {
-    boolean isNewest =
-        !filter.oldestFirst()
-            && filter.after() == null
-            && filter.toMs() == Long.MAX_VALUE
-            && filter.fromMs() == 0;
-    return history == null || !isNewest
-        ? Future.succeededFuture(0L)
-        : client
-            .plain()
-            .compute(() -> notes.read(with).historyCheckedTo())
-            .compose(fetch::readUpToPage);
+  static RuntimeException tryToFetch(Runnable requests) {
+    try {
+      requests.run();
+      return null;
+    } catch (ApiException
+        | UnreachableException
+        | UnconfirmedException
+        | UntrustedAnswerException
+        | StorageException e) {
+      return e;
+    }
   }
 
-  private static <T> Answer<T> fromNode(T page) {
-    return new Answer<>(page, false, null);
+  /**
+   * Publishes the user's first key, and reads the roster, which knows the new keys of blocked
+   * users.
+   */
+  void prepare() {
+    await(client.keys().status());
+    await(client.keyChanges());
   }
 
-  private ChatPage page(
-      Recipient with,
-      MessageFilter filter,
-      ReadPage page,
-      boolean isComplete,
-      Ledger ledger,
-      Blocking blocking) {
-    List<ReadMessage> listed =
-        page.messages().stream()
-            .filter(read -> !Content.Type.of(read.message().type()).isChange())
-            .toList();
-    if (history != null) {
-      // The history's messages are new to the ledger.
-      ledger.add(
-          listed.stream().filter(read -> ledger.text(read.message().key()) == null).toList(),
-          nowMs());
-      recall(with, listed, ledger);
+  /** See {@link ChatClient#messages}. */
+  Answer<ChatPage> messages(Recipient with, MessageFilter filter) {
+    requireLimit(filter.limit());
+    History.Range range = History.Range.of(filter);
+    List<Recipient> chats = filter.oldestFirst() ? List.of(with) : dialogs.partsOf(with);
+    List<Answer<ChatPage>> parts = new ArrayList<>();
+    for (int room = filter.limit(); parts.size() < chats.size() && room > 0; ) {
+      Answer<ChatPage> part = page(chats.get(parts.size()), range, room);
+      parts.add(part);
+      room = part.page().next() == null ? room - part.page().messages().size() : 0;
     }
-    long readPosition = 0;
-    for (ReadMessage read : listed) {
-      if (!read.record().author().equals(self) && !read.isSilent() && !blocking.hidesDialog(with)) {
-        readPosition = Math.max(readPosition, read.record().hlc());
-      }
+    Answer<ChatPage> answer = ContinuedDialogs.join(parts, parts.size() < chats.size());
+    if (answer.isLocal() && answer.page().all().isEmpty()) {
+      throw (RuntimeException) answer.failure();
     }
-    List<ChatMessage> messages =
-        view(with, listed, ledger, blocking).stream()
-            .filter(message -> !message.state().hasDisappeared())
-            .toList();
-    long deletedUpTo = blocking.settings().deletedUpTo(with);
-    boolean isRestDeleted =
-        !filter.oldestFirst()
-            && listed.stream().anyMatch(read -> read.record().hlc() <= deletedUpTo);
+    return answer;
+  }
+
+  /** The stored messages of a chat, and of the dialogs with the earlier keys of its peer. */
+  List<ChatMessage> stored(Recipient chat, History.Range range, int limit) {
+    StoreView view = view();
+    return dialogs.partsOf(chat).stream()
+        .flatMap(part -> view.rows(part, range, limit).all().stream())
+        .toList();
+  }
+
+  static void requireLimit(int limit) {
+    if (limit < 1 || limit > MAX_PAGE) {
+      throw new Malformed("limit", "must be 1 to " + MAX_PAGE);
+    }
+  }
+
+  private Answer<ChatPage> page(Recipient chat, History.Range range, int limit) {
+    boolean isNewest = !range.oldestFirst() && range.before().equals(Position.END);
+    Supplier<Position> needed =
+        () ->
+            range.oldestFirst()
+                ? range.from()
+                : Objects.requireNonNullElse(view().rows(chat, range, limit).end(), range.from());
+    AtomicReference<CatchUp> caughtUp = new AtomicReference<>();
+    RuntimeException failure =
+        tryToFetch(() -> caughtUp.set(catchUp(chat, isNewest, limit, needed)));
+    CatchUp pass = caughtUp.get();
+    if (pass == null) {
+      eraseExpired();
+      return new Answer<>(
+          storedPage(chat, view().rows(chat, range, limit), false, List.of()), failure);
+    }
+    eraseDue();
+    StoreView.Rows rows = view().rows(chat, range, limit);
+    boolean isWhole =
+        pass.covers(range.oldestFirst() || rows.end() == null ? range.from() : rows.end());
+    if (!isWhole && !range.oldestFirst() && pass.reached().isBefore(range.before())) {
+      // The node has more than one call fetches. The page ends where the device's gap begins.
+      StoreView.Rows upToGap =
+          view().rows(chat, new History.Range(pass.reached(), range.before(), false), limit);
+      rows =
+          new StoreView.Rows(
+              upToGap.all(), upToGap.strangers(), upToGap.readPosition(), pass.reached(), true);
+      isWhole = true;
+    }
+    boolean hasMore = rows.end() != null && !pass.covers(range.from()) && !range.oldestFirst();
+    return new Answer<>(
+        storedPage(chat, hasMore ? rows.withMore() : rows, isWhole, pass.rejected()), null);
+  }
+
+  private ChatPage storedPage(
+      Recipient chat, StoreView.Rows rows, boolean hasAllChanges, List<Rejected> rejected) {
     return new ChatPage(
-        withEachGapOnce(messages),
-        page.rejected(),
-        isRestDeleted ? null : page.next(),
-        page.page().peerRead(),
-        readPosition,
-        isComplete);
-  }
-
-  /** Two devices of one user can name the same missing text. The oldest message reports it. */
-  private static List<ChatMessage> withEachGapOnce(List<ChatMessage> messages) {
-    Map<Hash, Hash> reporters = new HashMap<>();
-    messages.stream()
-        .filter(ChatMessage::missingBefore)
-        .sorted(Comparator.comparingLong(ChatMessage::hlc).thenComparing(ChatMessage::id))
-        .forEach(one -> reporters.putIfAbsent(one.state().missing(), one.id()));
-    return messages.stream()
-        .map(
-            one ->
-                one.missingBefore() && !one.id().equals(reporters.get(one.state().missing()))
-                    ? one.withoutGap()
-                    : one)
-        .toList();
-  }
-
-  private List<ChatMessage> view(
-      Recipient with, List<ReadMessage> all, Ledger ledger, Blocking blocking) {
-    ChatFacts facts = facts(with, blocking);
-    ledger.setDeleted(text -> lastRead.settings().isDeleted(with, text.hlc(), text.author()));
-    long nowMs = nowMs();
-    return all.stream()
-        .filter(read -> !read.isForDevices() && !blocking.hides(with, read.record()))
-        .map(read -> ChatMessage.of(with, read, ledger, facts, nowMs))
-        .toList();
-  }
-
-  /** Tells the ledger what the history knows about messages, and about those that they name. */
-  private void recall(Recipient with, List<ReadMessage> messages, Ledger ledger) {
-    Map<Hash, Long> times = times(messages);
-    Set<Hash> quoted = new HashSet<>();
-    long newestReply = 0;
-    for (ReadMessage read : messages) {
-      if (read.content() instanceof Content.Text text) {
-        if (text.previous() != null && ledger.text(text.previous().id()) == null) {
-          times.putIfAbsent(text.previous().id(), text.previous().ts());
-        }
-        if (text.replyTo() != null && ledger.text(text.replyTo()) == null) {
-          quoted.add(text.replyTo());
-          newestReply = Math.max(newestReply, Hlc.physicalMs(read.record().hlc()));
-        }
-      }
-    }
-    try {
-      List<ReadMessage> originals =
-          quoted.isEmpty() ? List.of() : stored(with, quoted, newestReply);
-      times.putAll(times(originals));
-      ledger.addKept(history.history().changes(with.chat(self), times));
-      ledger.add(originals, nowMs());
-    } catch (UncheckedIOException e) {
-      // A broken disk must not keep the user from reading; the replies then have no quotes.
-    }
-  }
-
-  private List<ReadMessage> stored(Recipient with, Set<Hash> ids, long untilMs) {
-    return history
-        .history()
-        .messages(with, new MessageFilter(MAX_SEARCHED, null, 0, untilMs, false))
-        .messages()
-        .stream()
-        .filter(read -> ids.contains(read.message().key()))
-        .toList();
-  }
-
-  /** The ids of messages, each with the time of its stamp. */
-  static Map<Hash, Long> times(List<ReadMessage> messages) {
-    Map<Hash, Long> times = new HashMap<>();
-    messages.forEach(read -> times.put(read.message().key(), Hlc.physicalMs(read.message().hlc())));
-    return times;
-  }
-
-  /** Returns false if the disk fails, which must not keep the user from reading. */
-  private boolean save(List<ReadMessage> messages) {
-    try {
-      if (history != null && !messages.isEmpty()) {
-        history.history().add(messages);
-      }
-      return true;
-    } catch (UncheckedIOException e) {
-      return false;
-    }
-  }
-
-  /** Looks for a message in the latest pages of a chat, and then in the history. */
-  Future<Optional<ChatMessage>> find(Recipient with, Hash id) {
-    Posted seen = ledger(with).text(id);
-    long toMs = seen == null ? Long.MAX_VALUE : Hlc.physicalMs(seen.hlc());
-    return find(
-        with,
-        id,
-        new MessageFilter(seen == null ? FIRST_SEARCHED : 1, null, 0, toMs, false),
-        PageFetch.MAX_REQUESTS);
-  }
-
-  private Future<Optional<ChatMessage>> find(
-      Recipient with, Hash id, MessageFilter filter, int pages) {
-    // The first page may be in the past, and needs the later changes. The others follow it.
-    return messages(with, filter, filter.after() == null ? PageFetch.MAX_REQUESTS : 1)
-        .compose(
-            answer -> {
-              ChatPage page = answer.page();
-              Optional<ChatMessage> found =
-                  page.messages().stream().filter(one -> one.id().equals(id)).findFirst();
-              return found.isPresent() || page.next() == null || pages == 1
-                  ? Future.succeededFuture(found)
-                  : find(
-                      with,
-                      id,
-                      new MessageFilter(PageFetch.PAGE, page.next(), 0, filter.toMs(), false),
-                      pages - 1);
-            });
+        rows.all(),
+        Stream.concat(rejected.stream(), rows.strangers().stream()).toList(),
+        rows.hasMore() ? rows.end().toString() : null,
+        storage.chats().get(chat).peerRead,
+        rows.readPosition(),
+        hasAllChanges);
   }
 
   /**
-   * Decrypts messages that did not come as a page, and saves them if there is a history. Those
-   * whose author may not write in the group are left out, but not those that have disappeared.
+   * Catches up with a chat, from its newest message back to a position. It also closes the gap to
+   * what the device had before, since that may hold the delete of a stored message.
+   *
+   * @param beginsWithPage whether the first request fetches a page, and does not compare
+   * @param limit how many messages are probably needed
+   * @param needed tells that position, by what the store has so far
    */
-  Future<List<ChatMessage>> open(Recipient with, List<Message> records, Blocking blocking) {
-    return client.open(with, records).compose(read -> show(with, read, blocking));
-  }
-
-  /** The same for messages that are decrypted. */
-  Future<List<ChatMessage>> show(Recipient with, List<ReadMessage> read, Blocking blocking) {
-    return client.plain().compute(() -> opened(with, read, blocking));
-  }
-
-  private List<ChatMessage> opened(Recipient with, List<ReadMessage> messages, Blocking blocking) {
-    Ledger ledger = ledger(with);
-    ledger.add(messages, nowMs());
-    notes.change(with, note -> withFirstStored(note.with(messages, self, nowMs()), messages));
-    if (history != null) {
-      save(
-          Stream.concat(messages.stream(), ledger.changesOf(messages).stream().map(Kept::read))
-              .toList());
-      recall(with, messages.stream().filter(read -> !read.isSilent()).toList(), ledger);
+  CatchUp catchUp(Recipient chat, boolean beginsWithPage, int limit, Supplier<Position> needed) {
+    prepare();
+    if (chat instanceof Recipient.Group group) {
+      sync.inGroup(chat, () -> await(client.groupState(group.chat())));
     }
-    return view(with, messages, ledger, blocking).stream().map(ChatMessage::withoutGap).toList();
+    sync.openWaiting(chat);
+    Long keysBefore = client.keyArrivals().get(chat);
+    long completeTo = storage.chats().get(chat).completeTo;
+    Position gap = completeTo == 0 ? Position.END : new Position(completeTo, -1);
+    CatchUp pass = sync.catchUp(chat);
+    if (beginsWithPage) {
+      pass.fetch(limit);
+    }
+    Position target = Position.START;
+    for (int steps = 0, size = limit; steps < MAX_STEPS && !pass.isDone(); steps++) {
+      // That reads the whole page, so a long pass does it less and less often.
+      if (Integer.bitCount(steps) <= 1 || pass.covers(target)) {
+        target = needed.get().orEarlier(gap);
+      }
+      if (pass.covers(target)) {
+        break;
+      }
+      size = Math.min(MAX_PAGE, 4 * size);
+      pass.step(target, size);
+    }
+    if (!Objects.equals(keysBefore, client.keyArrivals().get(chat))) {
+      sync.openWaiting(chat);
+    }
+    return pass;
   }
 
-  /** From the first stored message on, the history has to learn of all changes. */
-  private ChatNotes.Note withFirstStored(ChatNotes.Note note, List<ReadMessage> messages) {
-    return history != null && note.historyCheckedTo() == 0 && !messages.isEmpty()
-        ? note.withHistoryCheckedTo(messages.get(0).record().hlc())
-        : note;
+  /** See {@link ChatClient#message}. */
+  Optional<ChatMessage> find(Recipient chat, Hash id) {
+    Supplier<Position> needed =
+        () ->
+            Optional.ofNullable(storage.history().find(chat.chat(self), id))
+                .map(FullMessage::position)
+                .orElse(Position.START);
+    RuntimeException failure = tryToFetch(() -> catchUp(chat, false, 25, needed));
+    Optional<ChatMessage> found = view().find(chat, id).filter(ChatMessage::isShown);
+    if (failure != null && found.isEmpty()) {
+      throw failure;
+    }
+    return found;
   }
 
   /**
-   * Decrypts earlier messages again, and reads the changes since an hlc, which new keys may open
-   * too.
+   * The message that sets the timer of a dialog, as far as this device knows. Nodes drop it after a
+   * while.
    */
-  Future<List<ChatMessage>> openEarlier(Recipient with, List<Message> records, long oldest) {
-    return new PageFetch(client, with, ledgerForFetching(with), PageFetch.MAX_REQUESTS, this::save)
-        .readLater(oldest)
-        .compose(read -> openStored(with))
-        .compose(opened -> blocking())
-        .compose(blocking -> open(with, records, blocking));
+  Optional<Posted> knownTimer(Recipient.Peer dialog) {
+    List<Posted> all = new ArrayList<>(storage.history().timers(dialog.chat(self)));
+    storage.shared().read().timer(dialog.address()).ifPresent(all::add);
+    return ChatTimer.latest(all, nowMs());
   }
 
-  /** Whether a message is a reply to one that this client has not read since it was started. */
-  boolean lacksQuote(ChatMessage message) {
-    return message.quote() != null && ledger(message.chat()).text(message.quote().id()) == null;
-  }
-
-  /** Looks for the quote of a reply in the latest messages of its chat. */
-  Future<ChatMessage> findQuote(ChatMessage reply) {
-    return messages(reply.chat(), MessageFilter.latest(FIRST_SEARCHED), 1)
-        .transform(
-            done ->
-                Future.succeededFuture(
-                    ChatMessage.of(
-                            reply.chat(),
-                            reply.read(),
-                            ledger(reply.chat()),
-                            reply.state().facts(),
-                            nowMs())
-                        .withoutGap()));
-  }
-
-  /** Applies the user's edit or delete to the history at once. It never fails. */
-  Future<Void> readBack(Recipient with) {
-    return history == null
-        ? Future.succeededFuture()
-        : messages(with, MessageFilter.latest(1), 2).<Void>mapEmpty().otherwiseEmpty();
-  }
-
-  /** Erases from the history what has disappeared. It needs no node, and reports no failure. */
+  /**
+   * Erases what has disappeared. It needs no node. A disk that is full must not keep the user from
+   * reading.
+   */
   void eraseExpired() {
-    if (history != null) {
-      client
-          .plain()
-          .compute(
-              () -> {
-                history.history().eraseExpired();
-                return null;
-              });
-    }
+    tryToFetch(() -> storage.history().eraseExpired(self, nowMs()));
   }
 
-  /** Erases from the history what is due. It never fails: the next call tries again. */
-  Future<Void> eraseDue() {
-    if (history == null) {
-      return Future.succeededFuture();
-    }
-    LocalHistory stored = history.history();
-    return client
-        .plain()
-        .compute(
-            () -> {
-              stored.eraseExpired();
-              return stored.groupsToCheck();
-            })
-        .compose(groups -> Future.join(groups.stream().map(this::eraseHidden).toList()))
-        .<Void>mapEmpty()
-        .otherwiseEmpty();
+  /** Erases that, and what admins have deleted for good. What fails is tried again next time. */
+  void eraseDue() {
+    eraseExpired();
+    tryToFetch(
+        () ->
+            storage
+                .history()
+                .groupsToCheck(nowMs())
+                .forEach(group -> tryToFetch(() -> eraseHidden(group))));
   }
 
-  /** A user who has left the group gets no more ops, so the last known ones decide. */
-  private Future<Void> eraseHidden(Hash group) {
-    return client
-        .groupState(group)
-        .recover(
-            failure ->
-                failure instanceof ApiException refusal && refusal.code().equals("not_member")
-                    ? client
-                        .plain()
-                        .compute(
-                            () ->
-                                Objects.requireNonNullElse(
-                                    client.knownGroupState(group), GroupState.of(List.of())))
-                    : Future.failedFuture(failure))
-        .compose(
-            state ->
-                client
-                    .plain()
-                    .compute(
-                        () -> {
-                          history.history().eraseHidden(group, state);
-                          return null;
-                        }));
+  private void eraseHidden(Hash group) {
+    RuntimeException failure = tryToFetch(() -> await(client.groupState(group)));
+    // A user who has left the group gets no more ops, so the last known ones decide.
+    if (failure == null || ApiException.hasCode(failure, "not_member")) {
+      storage
+          .history()
+          .eraseHidden(
+              group,
+              ChatFacts.ofGroup(self, client.knownGroupState(group), user -> false),
+              nowMs());
+    }
   }
 }

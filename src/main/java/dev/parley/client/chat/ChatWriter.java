@@ -1,409 +1,366 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
-import dev.parley.client.MessageFilter;
-import dev.parley.client.Receipt;
+import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
+import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.ChatNotes.Note;
+import dev.parley.client.cipher.PaddedContent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.conversation.Repeats;
+import dev.parley.client.devices.DeviceMap;
+import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.e2ee.KeyStatus;
-import dev.parley.client.e2ee.Protection;
-import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileClient;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StoredChat;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sends texts and changes. Thread-safe. */
+/**
+ * Sends texts and changes, and stores them when a node has confirmed them. Thread-safe; the methods
+ * block.
+ */
 final class ChatWriter {
 
   private static final int MAX_CHATS = 1_024;
 
+  /** How often one call signs a text whose answer was lost. */
+  private static final int MAX_ATTEMPTS = 8;
+
   private final EncryptedClient client;
   private final FileClient files;
+  private final DevicesClient devices;
   private final ChatReader reader;
-  private final ChatNotes notes;
+  private final History history;
   private final Address self;
 
   /** The {@link EncryptedClient#connection} during which a dialog was last searched for a timer. */
   private final Map<Recipient, Long> timerChecked =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
-  /** A text that was sent, with the items that were added to it. */
-  record Written(Sent sent, Content.Text content) {}
+  /** Remembers what a node may have stored of a message, so that readers show it only once. */
+  static class Attempts {
 
-  ChatWriter(EncryptedClient client, FileClient files, ChatReader reader) {
-    this.client = client;
+    /** Null until the message was signed, and then the attempt that later ones must name. */
+    volatile Repeats.Attempt first;
+
+    /**
+     * Is called before each signed form is sent. If it throws, nothing is sent.
+     *
+     * @param content with the ids and keys of its files
+     */
+    void signed(Content content, Repeats.Attempt firstAttempt) {
+      first = firstAttempt;
+    }
+  }
+
+  ChatWriter(ChatReader reader, FileClient files, DevicesClient devices) {
+    this.client = reader.client;
     this.files = files;
+    this.devices = devices;
     this.reader = reader;
-    this.notes = reader.notes();
+    this.history = reader.storage.history();
     this.self = client.plain().address();
   }
 
   /** Sends a text, after its files. */
-  Future<Written> send(Recipient to, Outgoing message) {
-    if (message.files().isEmpty()) {
-      return message.text().isEmpty()
-          ? Future.failedFuture(new Malformed("text", "must not be empty without a file"))
-          : send(to, message, List.of());
+  Sent send(Recipient to, Outgoing message, Attempts attempts) {
+    Content.Text text = message.content();
+    if (!message.files().isEmpty()) {
+      return await(
+          files.send(
+              to,
+              message.files(),
+              text,
+              message.isEncrypted(),
+              // The upload may go on on an event loop.
+              uploaded ->
+                  client
+                      .plain()
+                      .procedures()
+                      .spawn(() -> send(to, text.withFiles(uploaded), message, attempts))));
+    } else if (text.text().isEmpty()) {
+      throw new Malformed("text", "must not be empty without a file");
     }
-    return client
-        .plain()
-        .compute(message::content)
-        .compose(
-            text ->
-                files.send(
-                    to,
-                    message.files(),
-                    text,
-                    message.isEncrypted(),
-                    all -> send(to, message, all)));
-  }
-
-  /** Sends a text with the chat's timer, and with the id of the user's previous one. */
-  private Future<Written> send(Recipient to, Outgoing message, List<Attachment> uploaded) {
-    AtomicReference<Content.Text> text = new AtomicReference<>();
-    Function<Duration, Draft> compose =
-        timer -> {
-          text.set(
-              message
-                  .content()
-                  .withFiles(uploaded)
-                  .withTimer(timer)
-                  .withPrevious(notes.read(to).previous()));
-          return text.get().toDraft();
-        };
-    return (message.isEncrypted()
-            ? sendEncrypted(to, compose, message.concern())
-            : sendUnencrypted(to, compose, message.concern()))
-        .compose(
-            sent ->
-                note(
-                        to,
-                        note ->
-                            text.get().timer().isZero()
-                                ? note.withPrevious(previous(sent.receipt()))
-                                : note)
-                    .compose(noted -> listIfOwn(to))
-                    .map(new Written(sent, text.get())));
-  }
-
-  private Future<Sent> sendEncrypted(
-      Recipient to, Function<Duration, Draft> compose, WriteConcern concern) {
-    Delivery delivery = new Delivery(concern, 0, false);
-    return to instanceof Recipient.Group
-        ? client.send(to, compose, delivery)
-        : currentTimer(to)
-            .compose(timer -> client.send(to, none -> compose.apply(timer), delivery));
-  }
-
-  private Future<Sent> sendUnencrypted(
-      Recipient to, Function<Duration, Draft> compose, WriteConcern concern) {
-    return timer(to)
-        .compose(timer -> client.plain().compute(() -> compose.apply(timer)))
-        .compose(draft -> client.sendUnencrypted(to, draft, concern));
-  }
-
-  /** The timer of a dialog. After one search, the events of a connection bring each new one. */
-  private Future<Duration> currentTimer(Recipient dialog) {
-    long connection = client.connection();
-    return connection != 0 && timerChecked.getOrDefault(dialog, 0L) == connection
-        ? client.plain().compute(() -> notes.read(dialog).duration())
-        : timer(dialog).onSuccess(timer -> timerChecked.put(dialog, connection));
-  }
-
-  /** The user's own dialog is listed from the first note on. */
-  private Future<Void> listIfOwn(Recipient chat) {
-    return chat instanceof Recipient.Peer peer && peer.address().equals(self)
-        ? reader.rows().accept(chat).compose(accepted -> reader.devices().syncIfDue())
-        : Future.succeededFuture();
-  }
-
-  private static Content.Previous previous(Receipt receipt) {
-    return new Content.Previous(receipt.key(), receipt.ts());
-  }
-
-  /** It never fails: the message is sent, whatever happens here. */
-  private Future<Note> note(Recipient chat, UnaryOperator<Note> change) {
-    return client.plain().compute(() -> notes.change(chat, change)).otherwiseEmpty();
+    return send(to, text, message, attempts);
   }
 
   /**
-   * Sends a reaction, an edit or a delete. Nodes keep it for as long as its target, and those who
-   * may read that can read it.
+   * Sends a text whose files are at the node.
+   *
+   * @param how its write concern, and whether to encrypt it
    */
-  Future<Sent> change(Recipient chat, Content change, List<MessageState> targets) {
-    Future<Sent> done =
-        change instanceof Content.Delete
-            ? sendDeletes(chat, targets)
-            : sendChange(chat, change, targets.get(0));
-    return done.compose(
-        sent ->
-            change instanceof Content.Reaction
-                ? Future.succeededFuture(sent)
-                : reader.readBack(chat).map(sent));
+  Sent send(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
+    for (int left = MAX_ATTEMPTS; ; left--) {
+      try {
+        Sent sent = attempt(to, text, how, attempts);
+        if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
+          // The user's own dialog is listed from the first note on.
+          accept(to);
+        }
+        return sent;
+      } catch (UnconfirmedException lost) {
+        boolean needsNewSignature =
+            ApiException.hasCode(lost.getCause(), "stale_timestamp")
+                || ApiException.hasCode(lost.getCause(), "moved_on");
+        if (!needsNewSignature || left == 1) {
+          throw lost;
+        }
+      }
+    }
   }
 
-  private Future<Sent> sendChange(Recipient chat, Content change, MessageState target) {
+  /** Sends a text with the chat's timer, and with the id of the user's previous one. */
+  private Sent attempt(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
+    Repeats.Attempt earlier = attempts.first;
+    Duration known = to instanceof Recipient.Group && how.isEncrypted() ? null : currentTimer(to);
+    Function<Duration, Draft> compose =
+        ofGroup -> draft(to, text.withTimer(known == null ? ofGroup : known), earlier);
+    Consumer<Message> note =
+        record -> attempts.signed(text, earlier == null ? Repeats.Attempt.of(record) : earlier);
+    return post(
+        to,
+        onSigned ->
+            how.isEncrypted()
+                ? client.send(
+                    to, compose, new Delivery(how.concern(), 0, false, note.andThen(onSigned)))
+                : client.sendUnencrypted(
+                    to, compose.apply(known), how.concern(), note.andThen(onSigned)));
+  }
+
+  /**
+   * @param first null unless the text is a repeat
+   */
+  private Draft draft(Recipient to, Content.Text text, Repeats.Attempt first) {
+    Content.Previous previous =
+        history
+            .lastLastingText(to.chat(self), self)
+            .map(last -> new Content.Previous(last.id(), last.ts()))
+            .orElse(null);
+    if (first == null) {
+      return text.withPrevious(previous).toDraft();
+    }
+    Draft repeat = Repeats.naming(first, text.withPrevious(previous).toDraft());
+    return PaddedContent.excess(repeat) > 0 ? Repeats.naming(first, text.toDraft()) : repeat;
+  }
+
+  /** Makes a request that sends a message, and stores the form that was signed last. */
+  private Sent post(Recipient to, Function<Consumer<Message>, Future<Sent>> request) {
+    AtomicReference<Message> signed = new AtomicReference<>();
+    Sent sent = reader.sync.inGroup(to, () -> await(request.apply(signed::set)));
+    // The message is sent, whatever happens here. The device finds it again when it compares.
+    ChatReader.tryToFetch(() -> reader.sync.sent(to, signed.get().stamped(sent.receipt().hlc())));
+    return sent;
+  }
+
+  private Sent post(
+      Recipient to, Draft draft, long replacedTs, boolean isTargetShared, Consumer<Message> check) {
+    return post(
+        to,
+        onSigned ->
+            client.send(
+                to,
+                timer -> draft,
+                new Delivery(
+                    WriteConcern.COMMITTED, replacedTs, isTargetShared, check.andThen(onSigned))));
+  }
+
+  /** Makes the peer of a dialog a contact, on all of the user's devices. */
+  private void accept(Recipient dialog) {
+    long nowMs = reader.nowMs();
+    reader.storage.shared().addAccepted(List.of(new DeviceMap.Accepted(dialog, 0, nowMs)), nowMs);
+    await(devices.syncIfDue());
+  }
+
+  /**
+   * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
+   *
+   * @throws Malformed if other clients would ignore it
+   */
+  Sent change(Recipient chat, Content change, Attempts attempts) {
+    Consumer<Message> check = record -> attempts.signed(change, Repeats.Attempt.of(record));
+    if (change instanceof Content.Timer timer) {
+      return setTimer(chat, timer, check);
+    } else if (change instanceof Content.Delete) {
+      return delete(
+          chat,
+          change.targets().stream().distinct().map(id -> deletable(chat, id, attempts)).toList(),
+          check);
+    } else if (!change.type().isChange()) {
+      return post(chat, change.toDraft(), 0, false, check);
+    }
+    Hash id = change.targets().get(0);
+    ChatMessage target =
+        change instanceof Content.Edit
+            ? target(chat, id, Actions::edit, "you cannot edit this message")
+            : target(chat, id, Actions::react, "you cannot react to this message");
+    if (change instanceof Content.Edit && change.text().isEmpty() && target.files().isEmpty()) {
+      throw new Malformed("text", "must not be empty without a file");
+    }
+    // Nodes keep it for as long as its target, and those who may read that can read it.
     Draft draft =
         change
             .toDraft()
             .with(Directive.until(Math.min(target.view().disappearsAt(), Directive.MAX_UNTIL)));
-    return client.send(
+    return post(chat, draft, target.lastOwnChange(), target.posted().isShared(), check);
+  }
+
+  /** An earlier attempt may have deleted it already. */
+  private ChatMessage deletable(Recipient chat, Hash id, Attempts attempts) {
+    return target(
         chat,
-        timer -> draft,
-        new Delivery(WriteConcern.COMMITTED, target.lastOwnChange(), target.message().isShared()));
+        id,
+        actions -> actions.delete() || attempts.first != null,
+        "you cannot delete this message");
+  }
+
+  /** The message, if other clients would accept what the user wants to do with it. */
+  ChatMessage target(Recipient chat, Hash id, Predicate<Actions> isAllowed, String refusal) {
+    ChatMessage message =
+        reader
+            .find(chat, id)
+            .orElseThrow(() -> new Malformed("the message " + id + " was not found in this chat"));
+    if (!isAllowed.test(message.actions())) {
+      throw new Malformed(message.deletedBy() == null ? refusal : "this message was deleted");
+    }
+    return message;
   }
 
   /**
    * The user's own texts are erased by the nodes. Those of others are deleted by clients, on an
    * admin's word.
    */
-  private Future<Sent> sendDeletes(Recipient chat, List<MessageState> targets) {
-    Map<Boolean, List<Posted>> byOwn =
+  private Sent delete(Recipient chat, List<ChatMessage> targets, Consumer<Message> check) {
+    List<ChatMessage> own = targets.stream().filter(ChatMessage::own).toList();
+    // The delete erases the ids of the files.
+    await(files.withdraw(chat, own.stream().flatMap(text -> text.files().stream()).toList()));
+    List<FullMessage> texts =
+        own.stream()
+            .map(text -> history.find(chat.chat(self), text.id()))
+            .filter(Objects::nonNull)
+            .toList();
+    // The texts go last, so that a delete that was interrupted can be repeated.
+    List<Hash> erased =
+        Stream.concat(
+                texts.stream().flatMap(text -> history.editsOf(chat.chat(self), text).stream()),
+                texts.stream().flatMap(text -> text.ids().stream()))
+            .toList();
+    Sent sent = null;
+    for (List<Hash> some : Chunks.of(erased, Limits.DIRECTIVE_ENTRIES)) {
+      Draft delete =
+          Draft.control(Content.Type.DELETE.number(), Bytes.EMPTY).with(Directive.erases(some));
+      sent =
+          post(
+              chat,
+              onSigned ->
+                  client
+                      .plain()
+                      .send(
+                          chat,
+                          delete,
+                          WriteConcern.COMMITTED,
+                          0,
+                          Draft.Conditions.NONE,
+                          check.andThen(onSigned))
+                      .map(receipt -> new Sent(receipt, false, false, List.of())));
+    }
+    Map<Boolean, List<Hash>> byShared =
         targets.stream()
-            .map(MessageState::message)
-            .collect(Collectors.partitioningBy(text -> text.author().equals(self)));
-    Future<Sent> done =
-        byOwn.get(true).isEmpty()
-            ? Future.succeededFuture()
-            : new Eraser(client, chat, byOwn.get(true)).erase();
-    for (Map.Entry<Boolean, List<Posted>> byShared :
-        byOwn.get(false).stream().collect(Collectors.groupingBy(Posted::isShared)).entrySet()) {
-      Draft draft =
-          new Content.Delete(byShared.getValue().stream().map(Posted::id).toList()).toDraft();
-      done =
-          done.compose(
-              before ->
-                  client.send(
-                      chat,
-                      timer -> draft,
-                      new Delivery(WriteConcern.COMMITTED, 0, byShared.getKey())));
+            .filter(text -> !text.own())
+            .collect(
+                Collectors.groupingBy(
+                    text -> text.posted().isShared(),
+                    Collectors.mapping(ChatMessage::id, Collectors.toList())));
+    for (Map.Entry<Boolean, List<Hash>> others : byShared.entrySet()) {
+      sent = post(chat, new Content.Delete(others.getValue()).toDraft(), 0, others.getKey(), check);
     }
-    return done;
+    return sent;
   }
 
-  Future<Sent> react(Recipient chat, Hash id, String emoji) {
-    return target(chat, id, Actions::react, "you cannot react to this message")
-        .compose(target -> change(chat, new Content.Reaction(id, emoji), List.of(target.state())));
-  }
-
-  Future<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
-    return target(chat, id, Actions::edit, "you cannot edit this message")
-        .compose(
-            target ->
-                text.isEmpty() && target.files().isEmpty()
-                    ? Future.failedFuture(new Malformed("text", "must not be empty without a file"))
-                    : change(chat, new Content.Edit(id, text, markup), List.of(target.state())));
-  }
-
-  Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
-    List<Hash> targets = ids.stream().distinct().toList();
-    List<ChatMessage> found = new ArrayList<>();
-    Future<Content> checked = client.plain().compute(() -> new Content.Delete(targets));
-    for (Hash id : targets) {
-      checked =
-          checked.compose(
-              delete ->
-                  target(chat, id, Actions::delete, "you cannot delete this message")
-                      .map(found::add)
-                      .map(delete));
+  private Sent setTimer(Recipient chat, Content.Timer timer, Consumer<Message> check) {
+    if (!(chat instanceof Recipient.Peer dialog)) {
+      return new Sent(
+          await(client.plain().groups().setTimer(chat.chat(self), timer.duration())),
+          false,
+          false,
+          List.of());
     }
-    return checked.compose(
-        delete -> {
-          List<Attachment> own =
-              found.stream().filter(ChatMessage::own).flatMap(one -> one.files().stream()).toList();
-          List<MessageState> states = found.stream().map(ChatMessage::state).toList();
-          return withdraw(chat, own).compose(done -> change(chat, delete, states));
-        });
+    long replacedTs = findTimer(dialog).map(Posted::ts).orElse(0L);
+    long nowMs = reader.nowMs();
+    // Only the timers of contacts go to the user's other devices.
+    reader.storage.shared().addAccepted(List.of(new DeviceMap.Accepted(dialog, 0, nowMs)), nowMs);
+    Sent sent = post(chat, timer.toDraft(), replacedTs, false, check);
+    await(devices.syncIfDue());
+    return sent;
   }
 
-  /** Call it before the delete, which erases the ids of the files. */
-  Future<Void> withdraw(Recipient chat, List<Attachment> own) {
-    return files.withdraw(chat, own);
+  /** The timer of a chat. It asks the node. */
+  Duration timer(Recipient chat) {
+    return chat instanceof Recipient.Peer dialog
+        ? durationOf(findTimer(dialog))
+        : await(client.groupTimer(chat.chat(self)));
   }
 
-  /** The message, if other clients would accept what the user wants to do with it. */
-  Future<ChatMessage> target(
-      Recipient chat, Hash id, Predicate<Actions> isAllowed, String refusal) {
-    return reader
-        .find(chat, id)
-        .map(
-            found -> {
-              ChatMessage message =
-                  found.orElseThrow(
-                      () -> new Malformed("the message " + id + " was not found in this chat"));
-              if (!isAllowed.test(message.state().actions())) {
-                throw new Malformed(
-                    message.deletedBy() == null ? refusal : "this message was deleted");
-              }
-              return message;
-            });
-  }
-
-  Future<Receipt> setTimer(Recipient chat, Duration duration) {
-    if (chat instanceof Recipient.Group group) {
-      return client.plain().groups().setTimer(group.chat(), duration);
+  /** The same, but after one search in a dialog, the events of a connection bring each new one. */
+  private Duration currentTimer(Recipient chat) {
+    long connection = client.connection();
+    if (chat instanceof Recipient.Peer dialog
+        && connection != 0
+        && timerChecked.getOrDefault(dialog, 0L) == connection) {
+      return durationOf(reader.knownTimer(dialog));
     }
-    return checkTimer(chat)
-        .compose(
-            known -> {
-              Content.Timer timer = new Content.Timer(duration);
-              long replacedTs = known.timer() == null ? 0 : known.timer().ts();
-              return client
-                  .send(
-                      chat,
-                      none -> timer.toDraft(),
-                      new Delivery(WriteConcern.COMMITTED, replacedTs, false))
-                  .compose(
-                      sent ->
-                          reader
-                              .rows()
-                              .accept(chat)
-                              .compose(
-                                  accepted ->
-                                      note(
-                                          chat,
-                                          note ->
-                                              note.withTimer(posted(sent, timer), reader.nowMs())))
-                              .compose(noted -> reader.devices().syncIfDue())
-                              .map(sent.receipt()));
-            });
+    Duration timer = timer(chat);
+    timerChecked.put(chat, connection);
+    return timer;
   }
 
-  /** A message that the user has sent, as the rules see it. */
-  Posted posted(Sent sent, Content content) {
-    Receipt receipt = sent.receipt();
-    boolean isText = content instanceof Content.Text;
-    return new Posted(
-        receipt.key(),
-        self,
-        receipt.ts(),
-        receipt.hlc(),
-        isText,
-        sent.isEncrypted(),
-        content,
-        receipt.ts(),
-        null,
-        sent.isShared(),
-        content instanceof Content.Delete && !sent.isEncrypted()
-            ? Directive.erases(content.targets())
-            : Directive.NONE);
+  /** Catches up with a dialog, back to its newest timer or to what the device had before. */
+  private Optional<Posted> findTimer(Recipient.Peer dialog) {
+    StoredChat known = reader.storage.chats().get(dialog);
+    Position searched = known.hasBeginning ? new Position(known.completeTo, 0) : Position.START;
+    reader.catchUp(
+        dialog,
+        false,
+        25,
+        () ->
+            history.timers(dialog.chat(self)).stream()
+                .findFirst()
+                .map(timer -> Position.of(timer.hlc(), timer.id()))
+                .orElse(searched)
+                .orLater(searched));
+    return reader.knownTimer(dialog);
   }
 
-  Future<Duration> timer(Recipient chat) {
-    return chat instanceof Recipient.Group group
-        ? client.groupTimer(group.chat())
-        : checkTimer(chat).map(Note::duration);
-  }
-
-  /** Reads what was written in a dialog since the last check, back to the newest timer. */
-  private Future<Note> checkTimer(Recipient dialog) {
-    return client
-        .plain()
-        .compute(() -> notes.read(dialog))
-        .compose(
-            note -> {
-              long fromMs = Hlc.physicalMs(note.timerCheckedTo());
-              return checkTimer(
-                  dialog,
-                  new MessageFilter(PageFetch.PAGE, null, fromMs, Long.MAX_VALUE, false),
-                  0,
-                  PageFetch.MAX_REQUESTS);
-            });
-  }
-
-  private Future<Note> checkTimer(
-      Recipient dialog, MessageFilter filter, long newestBefore, int left) {
-    return client
-        .plain()
-        .messages(dialog, filter)
-        .compose(
-            page -> {
-              long newest =
-                  page.messages().stream().mapToLong(Message::hlc).reduce(newestBefore, Math::max);
-              return client
-                  .open(dialog, worthOpening(page.messages()))
-                  .compose(
-                      read -> {
-                        boolean isDone =
-                            page.next() == null
-                                || left == 1
-                                || read.stream()
-                                    .anyMatch(
-                                        one ->
-                                            one.content() instanceof Content.Timer
-                                                && !one.isSilent());
-                        return noteTimers(dialog, read, isDone ? newest : 0)
-                            .compose(
-                                note ->
-                                    isDone
-                                        ? Future.succeededFuture(note)
-                                        : checkTimer(
-                                            dialog, filter.next(page.next()), newest, left - 1));
-                      });
-            });
-  }
-
-  /** Those that may be timers, and the user's newest text. */
-  private List<Message> worthOpening(List<Message> newestFirst) {
-    Predicate<Message> isText = message -> message.type() == Content.Type.TEXT.number();
-    return Stream.concat(
-            newestFirst.stream().filter(isText.negate()),
-            newestFirst.stream().filter(isText).filter(text -> text.author().equals(self)).limit(1))
-        .toList();
-  }
-
-  /** A device has to look again once it has the keys that it lacks. */
-  private Future<Note> noteTimers(Recipient dialog, List<ReadMessage> read, long checkedTo) {
-    return client
-        .keys()
-        .status()
-        .map(
-            status ->
-                status instanceof KeyStatus.Ready && read.stream().noneMatch(ChatWriter::mayBeTimer)
-                    ? checkedTo
-                    : 0)
-        .compose(
-            checked ->
-                client
-                    .plain()
-                    .compute(
-                        () ->
-                            notes.change(
-                                dialog,
-                                note ->
-                                    note.with(read, self, reader.nowMs())
-                                        .withTimerCheckedTo(checked))));
-  }
-
-  private static boolean mayBeTimer(ReadMessage read) {
-    return read.isSilent()
-        && read.protection().equals(new Protection.Unreadable(Protection.Reason.WAITING));
+  static Duration durationOf(Optional<Posted> timer) {
+    return timer.map(set -> ((Content.Timer) set.content()).duration()).orElse(Duration.ZERO);
   }
 }

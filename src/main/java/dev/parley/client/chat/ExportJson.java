@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
@@ -11,7 +11,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -38,8 +37,8 @@ final class ExportJson {
     return text.substring(0, text.length() - 1) + ",\"messages\":[";
   }
 
-  String message(ChatExport.Line line) {
-    Posted message = line.message();
+  String message(ChatMessage line) {
+    Posted message = line.posted();
     MessageView view = line.view();
     JsonObject json =
         new JsonObject()
@@ -47,12 +46,10 @@ final class ExportJson {
             .put("author", name(message.author()))
             .put("ts", message.ts())
             .put("encrypted", message.isEncrypted());
-    Content.Text text = line.text();
-    if (text == null) {
-      return json.put(
-              "deleted_by", name(Objects.requireNonNullElse(view.admin(), message.author())))
-          .encode();
+    if (line.deletedBy() != null) {
+      return json.put("deleted_by", name(line.deletedBy())).encode();
     }
+    Content.Text text = (Content.Text) line.content();
     json.put("text", text.text());
     if (text.markup().markdown()) {
       json.put("markdown", true);

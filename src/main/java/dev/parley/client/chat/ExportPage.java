@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Reactions;
@@ -52,9 +52,9 @@ final class ExportPage {
     return "<bdi title=\"" + user + "\">" + escape(label(user)) + "</bdi>";
   }
 
-  String article(ChatExport.Line line) {
-    Posted message = line.message();
-    Content.Text text = line.text();
+  String article(ChatMessage line) {
+    Posted message = line.posted();
+    Content.Text text = line.deletedBy() == null ? (Content.Text) line.content() : null;
     String notes =
         times.format(ChatMessage.time(message.ts()))
             + (text != null && text.forwarded() ? " · Forwarded" : "")

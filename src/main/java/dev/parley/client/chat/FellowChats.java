@@ -1,126 +1,91 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.ConversationPage.Conversation;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.Recipient;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
-import io.vertx.core.Future;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Tells chats of fellow members from those of strangers; see {@link ChatClient#fromFellowMembers}.
+ * The methods block.
  */
 record FellowChats(EncryptedClient client) {
 
   /** The number of latest accepted chats whose groups are searched. */
   private static final int MAX_CHATS = 500;
 
-  Future<Set<Recipient>> among(Collection<Recipient> requests) {
+  /** Whether the user sees a chat among the accepted ones, and not as a request. */
+  boolean isAccepted(Recipient chat, SharedSettings settings) {
+    if (chat instanceof Recipient.Peer peer && settings.blocked().contains(peer.address())) {
+      return false;
+    }
+    return chat instanceof Recipient.Peer && settings.isAccepted(chat, 0)
+        || await(client.isAccepted(chat))
+        || among(List.of(chat)).contains(chat);
+  }
+
+  Set<Recipient> among(Collection<Recipient> requests) {
     if (requests.isEmpty()) {
-      return Future.succeededFuture(Set.of());
+      return Set.of();
     }
-    List<Recipient> chats = List.copyOf(requests);
-    return acceptedGroups()
-        .compose(
-            groups ->
-                all(chats.stream().map(this::starter).toList())
-                    .compose(
-                        starters ->
-                            fellows(starters, groups)
-                                .map(fellows -> select(chats, starters, fellows))));
-  }
-
-  /** Those who are in one of the groups, or in the user's private network. */
-  private Future<Set<Address>> fellows(List<Address> starters, List<GroupState> groups) {
-    Set<Address> fellows = new HashSet<>();
-    Set<Address> others = new HashSet<>();
-    for (Address starter : starters) {
-      if (starter != null) {
-        boolean inGroup = groups.stream().anyMatch(one -> one.membership(starter).isMember());
-        (inGroup ? fellows : others).add(starter);
-      }
+    List<GroupState> groups = acceptedGroups();
+    Map<Recipient, Address> starters = new HashMap<>();
+    requests.forEach(chat -> starter(chat).ifPresent(user -> starters.put(chat, user)));
+    Set<Address> strangers = new HashSet<>(starters.values());
+    strangers.removeIf(
+        user -> groups.stream().anyMatch(group -> group.membership(user).isMember()));
+    if (!strangers.isEmpty()) {
+      strangers.removeAll(
+          await(NetworkClient.of(client.plain()).peopleAmong(Set.copyOf(strangers))));
+      // What a colleague began does not turn into a request when that colleague changes keys.
+      KeyChanges changes = await(client.keyChanges());
+      strangers.removeIf(key -> changes.wasIn(key) && changes.isRetired(key));
     }
-    if (others.isEmpty()) {
-      return Future.succeededFuture(fellows);
-    }
-    return NetworkClient.of(client.plain())
-        .peopleAmong(others)
-        .onSuccess(fellows::addAll)
-        .compose(colleagues -> client.keyChanges())
-        .map(
-            changes -> {
-              // What a colleague began does not turn into a request when that colleague changes
-              // keys.
-              others.stream()
-                  .filter(key -> changes.wasIn(key) && changes.isRetired(key))
-                  .forEach(fellows::add);
-              return fellows;
-            });
-  }
-
-  private static Set<Recipient> select(
-      List<Recipient> chats, List<Address> starters, Set<Address> fellows) {
-    Set<Recipient> found = new HashSet<>();
-    for (int i = 0; i < chats.size(); i++) {
-      if (fellows.contains(starters.get(i))) {
-        found.add(chats.get(i));
-      }
-    }
-    return found;
+    starters.values().removeAll(strangers);
+    return Set.copyOf(starters.keySet());
   }
 
   /** The groups that the user has accepted and is in, without channels. */
-  private Future<List<GroupState>> acceptedGroups() {
-    return client
-        .plain()
-        .conversations(InboxFilter.ACCEPTED, MAX_CHATS, null)
-        .compose(
-            page ->
-                all(
-                    page.conversations().stream()
-                        .filter(line -> line.accepted() && line.kind() == ChatKind.GROUP)
-                        .map(Conversation::chat)
-                        .map(this::ownGroup)
-                        .toList()))
-        .map(
-            groups ->
-                groups.stream()
-                    .filter(Objects::nonNull)
-                    .filter(state -> state.group().kind() == ChatKind.GROUP)
-                    .toList());
+  private List<GroupState> acceptedGroups() {
+    return await(client.plain().conversations(InboxFilter.ACCEPTED, MAX_CHATS, null))
+        .conversations()
+        .stream()
+        .filter(line -> line.accepted() && line.kind() == ChatKind.GROUP)
+        .flatMap(line -> ownGroup(line.chat()).stream())
+        .filter(state -> state.group().kind() == ChatKind.GROUP)
+        .toList();
   }
 
-  /** The peer of a dialog, or who added the user to a group; null if that is not known. */
-  private Future<Address> starter(Recipient chat) {
-    if (chat instanceof Recipient.Peer peer) {
-      return Future.succeededFuture(peer.address());
-    }
-    return ownGroup(((Recipient.Group) chat).chat())
-        .map(state -> state == null ? null : state.membership(self()).inviter());
+  /** The peer of a dialog, or who added the user to a group; empty if that is not known. */
+  private Optional<Address> starter(Recipient chat) {
+    return chat instanceof Recipient.Peer peer
+        ? Optional.of(peer.address())
+        : ownGroup(((Recipient.Group) chat).chat())
+            .map(state -> state.membership(self()).inviter());
   }
 
-  /** The state of a group; null if the user is not a member, or if its ops can't be read. */
-  private Future<GroupState> ownGroup(Hash chat) {
-    return client
-        .groupState(chat)
-        .map(state -> state.membership(self()).isMember() ? state : null)
-        .otherwiseEmpty();
+  /** Empty if the user is not a member, or if its ops can't be read. */
+  private Optional<GroupState> ownGroup(Hash chat) {
+    return Optional.ofNullable(await(client.groupState(chat).otherwiseEmpty()))
+        .filter(state -> state.membership(self()).isMember());
   }
 
   private Address self() {
     return client.plain().address();
-  }
-
-  private static <T> Future<List<T>> all(List<Future<T>> futures) {
-    return Future.all(futures).map(done -> futures.stream().map(Future::result).toList());
   }
 }

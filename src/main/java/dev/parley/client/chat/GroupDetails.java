@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A group or channel, as its signed ops prove it.
@@ -25,6 +27,7 @@ import java.util.stream.Collectors;
  * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
+@NullMarked
 public record GroupDetails(
     ChatKind kind,
     String title,
@@ -32,7 +35,7 @@ public record GroupDetails(
     long joined,
     Duration timer,
     boolean hasHistory,
-    List<GroupUpdate> updates) {
+    @Internal List<GroupUpdate> updates) {
 
   private static final int MAX_UPDATES = 200;
 

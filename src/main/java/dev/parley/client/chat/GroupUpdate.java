@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -22,7 +21,6 @@ import java.util.function.Function;
  * @param op the signed op that made it
  * @param actor the author of the op; for a join, the maker of the link
  */
-@Stable
 public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
   /** What the op did. */

@@ -1,17 +1,21 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Internal;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
+import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClient;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
+import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.NewKey;
 import dev.parley.client.network.OwnGroups;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Grant;
@@ -30,14 +34,15 @@ import java.util.stream.Stream;
  * Locks a lost or stolen key out of a private network, and tells who else has a new key. All of it
  * follows from signed ops, and not from a node's word. Thread-safe.
  */
-@Stable
 public final class KeyChangeClient {
   private final ChatClient chat;
   private final ParleyClient client;
+  private final Procedures procedures;
 
   KeyChangeClient(ChatClient chat) {
     this.chat = chat;
     this.client = chat.encrypted().plain();
+    this.procedures = client.procedures();
   }
 
   /**
@@ -52,7 +57,7 @@ public final class KeyChangeClient {
    * @return fails with {@link Malformed} if a thief was first, or the key is less than a day old
    */
   public Future<LockedOut> lockOut(SigningKey next, ChatStorage storage) {
-    return new LockOut(chat, next, storage).bySuccession();
+    return procedures.call(() -> new LockOut(chat, next, storage).bySuccession());
   }
 
   /**
@@ -60,29 +65,22 @@ public final class KeyChangeClient {
    * dev.parley.client.network.NetworkClient#replace} has made.
    */
   public Future<LockedOut> lockOut(SigningKey next, ChatStorage storage, JoinLink link) {
-    return new LockOut(chat, next, storage).byLink(link);
+    return procedures.call(() -> new LockOut(chat, next, storage).byLink(link));
   }
 
   /** The other people of the network who have a new key; none at a local or open node. */
   public Future<List<NewKey>> list() {
-    return chat.encrypted()
-        .keyChanges()
-        .compose(
-            changes ->
-                client.compute(
-                    () ->
-                        changes.all().stream()
-                            .filter(one -> !one.key().equals(chat.address()))
-                            .toList()));
+    return procedures.call(
+        () ->
+            await(chat.encrypted().keyChanges()).all().stream()
+                .filter(one -> !one.key().equals(chat.address()))
+                .toList());
   }
 
   /** Those of the {@link #list} that the user has not accepted. */
   public Future<List<NewKey>> unaccepted() {
-    return list()
-        .compose(
-            all ->
-                client.compute(
-                    () -> all.stream().filter(one -> !chat.dialogs().contains(one)).toList()));
+    return procedures.call(
+        () -> await(list()).stream().filter(one -> !chat.reader().dialogs.contains(one)).toList());
   }
 
   /**
@@ -92,92 +90,70 @@ public final class KeyChangeClient {
    * @return fails with {@link Malformed} if the roster says something else by now
    */
   public Future<Void> accept(NewKey change) {
-    Recipient old = new Recipient.Peer(change.old());
-    return requireCurrent(change)
-        .compose(changes -> chat.timer(old))
-        .compose(timer -> keepTimer(chat, new Recipient.Peer(change.key()), timer))
-        .compose(
-            done ->
-                client.compute(
-                    () -> {
-                      chat.dialogs().add(change, chat.encrypted().knownKeyChanges());
-                      return null;
-                    }))
-        .compose(added -> chat.devices().syncIfDue());
+    return procedures.run(
+        () -> {
+          KeyChanges changes = requireCurrent(change);
+          keepTimer(
+              chat,
+              new Recipient.Peer(change.key()),
+              await(chat.timer(new Recipient.Peer(change.old()))));
+          chat.reader().dialogs.add(change, changes);
+          await(chat.devices().syncIfDue());
+        });
   }
 
   /** Gives a dialog that goes on the timer of the old one, unless it has one. */
-  static Future<?> keepTimer(ChatClient chat, Recipient dialog, Duration timer) {
-    return timer.isZero()
-        ? Future.succeededFuture()
-        : chat.timer(dialog)
-            .compose(now -> now.isZero() ? chat.setTimer(dialog, timer) : Future.succeededFuture());
+  static void keepTimer(ChatClient chat, Recipient dialog, Duration timer) {
+    if (!timer.isZero() && await(chat.timer(dialog)).isZero()) {
+      await(chat.setTimer(dialog, timer));
+    }
   }
 
-  private Future<KeyChanges> requireCurrent(NewKey change) {
-    return chat.encrypted()
-        .readKeyChanges()
-        .map(
-            changes -> {
-              if (changes
-                  .newKey(change.old())
-                  .filter(now -> now.key().equals(change.key()))
-                  .isEmpty()) {
-                throw new Malformed(change.key() + " is not the new key of " + change.old());
-              }
-              return changes;
-            });
+  private KeyChanges requireCurrent(NewKey change) {
+    KeyChanges changes = await(chat.encrypted().readKeyChanges());
+    if (changes.newKey(change.old()).filter(now -> now.key().equals(change.key())).isEmpty()) {
+      throw new Malformed(change.key() + " is not the new key of " + change.old());
+    }
+    return changes;
   }
 
   /** The groups and channels in which the user can {@link #putInPlace} a new key. */
   public Future<List<Hash>> groupsToUpdate(NewKey change) {
-    List<Hash> found = new ArrayList<>();
-    return chat.encrypted()
-        .keyChanges()
-        .compose(
-            changes ->
-                new OwnGroups(client)
-                    .all()
-                    .compose(
-                        groups -> {
-                          Future<?> done = Future.succeededFuture();
-                          for (Conversation group : groups) {
-                            done =
-                                done.compose(before -> chat.encrypted().groupState(group.chat()))
-                                    .map(
-                                        state ->
-                                            !plan(state, change, changes).isEmpty()
-                                                && found.add(group.chat()))
-                                    // Anybody can add the user to a group that cannot be read.
-                                    .recover(
-                                        failure ->
-                                            Retries.isTemporary(failure)
-                                                ? Future.failedFuture(failure)
-                                                : Future.succeededFuture());
-                          }
-                          return done.map(found);
-                        }));
+    return procedures.call(
+        () -> {
+          KeyChanges changes = await(chat.encrypted().keyChanges());
+          return await(new OwnGroups(client).all()).stream()
+              .map(Conversation::chat)
+              .filter(group -> canUpdate(group, change, changes))
+              .toList();
+        });
+  }
+
+  private boolean canUpdate(Hash group, NewKey change, KeyChanges changes) {
+    try {
+      return !plan(await(chat.encrypted().groupState(group)), change, changes).isEmpty();
+    } catch (ApiException | UntrustedAnswerException e) {
+      if (Retries.isTemporary(e)) {
+        throw e;
+      }
+      // Anybody can add the user to a group that cannot be read.
+      return false;
+    }
   }
 
   /** The new keys that the user can {@link #putInPlace} in a group. */
-  @Internal
   public Future<List<NewKey>> offeredIn(Hash group) {
-    return list()
-        .compose(
-            all ->
-                all.isEmpty()
-                    ? Future.succeededFuture(all)
-                    : chat.encrypted()
-                        .groupState(group)
-                        .compose(
-                            state ->
-                                client.compute(
-                                    () -> {
-                                      KeyChanges changes = chat.encrypted().knownKeyChanges();
-                                      return all.stream()
-                                          .filter(one -> !plan(state, one, changes).isEmpty())
-                                          .toList();
-                                    })));
+    return procedures.call(
+        () ->
+            await(list()).stream()
+                .filter(
+                    one ->
+                        !plan(
+                                await(chat.encrypted().groupState(group)),
+                                one,
+                                chat.encrypted().knownKeyChanges())
+                            .isEmpty())
+                .toList());
   }
 
   /**
@@ -188,28 +164,18 @@ public final class KeyChangeClient {
    * @return fails with {@link Malformed} if there is nothing that the user could change
    */
   public Future<Void> putInPlace(Hash group, NewKey change) {
-    return requireCurrent(change)
-        .compose(
-            changes ->
-                client
-                    .groups()
-                    .ops(group)
-                    .compose(
-                        ops -> client.compute(() -> plan(GroupState.of(ops), change, changes))))
-        .compose(
-            plan -> {
-              Future<Void> done =
-                  plan.isEmpty()
-                      ? Future.failedFuture(
-                          new Malformed(
-                              "you cannot put the new key in the place of the old one in this group"))
-                      : Future.succeededFuture();
-              for (Change step : plan) {
-                done =
-                    done.compose(before -> client.groups().sender().send(group, step)).mapEmpty();
-              }
-              return done.compose(changed -> client.groups().added(group, change.key()));
-            });
+    return procedures.run(
+        () -> {
+          KeyChanges changes = requireCurrent(change);
+          List<Change> plan =
+              plan(GroupState.of(await(client.groups().ops(group))), change, changes);
+          if (plan.isEmpty()) {
+            throw new Malformed(
+                "you cannot put the new key in the place of the old one in this group");
+          }
+          plan.forEach(step -> await(client.groups().sender().send(group, step)));
+          await(client.groups().added(group, change.key()));
+        });
   }
 
   /** The ops that put a new key in; none if the user can do nothing. */

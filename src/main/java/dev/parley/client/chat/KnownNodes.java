@@ -29,6 +29,7 @@ final class KnownNodes {
   private static final int MAX_LISTS = 16;
 
   private static final long REFRESH_MS = Duration.ofHours(1).toMillis();
+  private static final long RETRY_MS = Duration.ofSeconds(10).toMillis();
   private static final String WRITTEN = "written";
   private static final JacksonCodec JSON = new JacksonCodec();
 
@@ -98,6 +99,8 @@ final class KnownNodes {
         .fallbacks()
         .onSuccess(nodes::learn)
         .compose(found -> client.compute(() -> store.update(old -> with(old, found, now))))
+        // A newcomer is refused until the join, and would know no other node for an hour.
+        .onFailure(failure -> askedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
         .onFailure(KnownNodes::log);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
@@ -15,7 +17,6 @@ import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -59,48 +60,33 @@ final class LinkCleaner {
     if (nowMs < due || !dueMs.compareAndSet(due, nowMs + PERIOD_MS)) {
       return Future.succeededFuture();
     }
-    return NetworkClient.of(client)
-        .find()
-        .compose(
-            network ->
-                network
-                    .filter(Network::isAdmin)
-                    .map(it -> clean(it.id()))
-                    .orElseGet(Future::succeededFuture))
-        .compose(done -> groups())
-        .compose(this::cleanIfAdmin)
-        .otherwiseEmpty();
+    return client.procedures().start(this::cleanAll).otherwiseEmpty();
   }
 
-  private Future<List<Hash>> groups() {
-    return client
-        .conversations(InboxFilter.ACCEPTED, CHATS, null)
-        .map(
-            page ->
-                page.conversations().stream()
-                    .filter(line -> line.kind() != ChatKind.DM)
-                    .map(Conversation::chat)
-                    .toList());
-  }
-
-  private Future<Void> cleanIfAdmin(List<Hash> groups) {
-    Future<Void> done = Future.succeededFuture();
-    for (Hash group : groups) {
-      done =
-          done.compose(before -> isAdmin(group).otherwise(false))
-              .compose(admin -> admin ? clean(group) : Future.succeededFuture());
+  private void cleanAll() {
+    await(NetworkClient.of(client).find())
+        .filter(Network::isAdmin)
+        .ifPresent(network -> clean(network.id()));
+    for (Conversation line :
+        await(client.conversations(InboxFilter.ACCEPTED, CHATS, null)).conversations()) {
+      if (line.kind() != ChatKind.DM && isAdmin(line.chat())) {
+        clean(line.chat());
+      }
     }
-    return done;
   }
 
-  private Future<Boolean> isAdmin(Hash group) {
+  private boolean isAdmin(Hash group) {
     Boolean known = isAdmin.get(group);
     return known != null
-        ? Future.succeededFuture(known)
-        : new OwnGroups(client).isAdmin(group).onSuccess(role -> isAdmin.putIfAbsent(group, role));
+        ? known
+        : await(
+            new OwnGroups(client)
+                .isAdmin(group)
+                .onSuccess(role -> isAdmin.putIfAbsent(group, role))
+                .otherwise(false));
   }
 
-  private Future<Void> clean(Hash chat) {
-    return LinkClient.of(client).revokeEnded(chat).otherwiseEmpty();
+  private void clean(Hash chat) {
+    await(LinkClient.of(client).revokeEnded(chat).otherwiseEmpty());
   }
 }

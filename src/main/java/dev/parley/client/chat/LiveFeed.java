@@ -1,7 +1,6 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ApiException;
-import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.Interrupted;
@@ -10,9 +9,11 @@ import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
@@ -21,6 +22,8 @@ import java.util.Optional;
 
 /** Applies live events to the model, one at a time. */
 final class LiveFeed {
+
+  private static final long LATE_MS = 10_000;
 
   private final ChatModel model;
   private final Loader loader;
@@ -62,21 +65,27 @@ final class LiveFeed {
 
       model.chats.find(it.change().chat()).ifPresent(chat -> changed(chat, it.change()));
     } else if (event instanceof ChatEvent.KeysArrived it) {
-      model.chats.find(it.chat()).ifPresent(loader::decryptAgain);
+      model.chats.find(it.chat()).ifPresent(this::opened);
     } else if (event instanceof ChatEvent.Failed it) {
       model.listener.failed(it.cause());
     } else if (event instanceof ChatEvent.Other it) {
       show(it.event());
     }
+    model.listener.applied(event);
+  }
+
+  private void opened(Chat chat) {
+    loader.reload(chat);
+    loader.loadTimer(chat);
   }
 
   /** A change is not unread. Only the line about a new timer moves its chat up. */
   private void changed(Chat chat, ChatMessage change) {
     if (change.content() instanceof Content.Timer) {
-      chat.arrived(Entry.of(change));
+      chat.arrived(change);
       loader.loadTimer(chat);
     } else {
-      chat.changes.apply(change.content().targets());
+      loader.reload(chat);
     }
     loader.learnNames(change.users());
   }
@@ -123,7 +132,12 @@ final class LiveFeed {
   private void show(ChatMessage arrived) {
     boolean isKnown = model.chats.find(arrived.chat()).isPresent();
     Chat chat = model.chats.with(arrived.chat());
-    chat.arrived(Entry.of(arrived));
+    chat.arrived(arrived);
+    model.rows.update(chat);
+    if (arrived.isLate() || chat.entries.stream().anyMatch(ChatMessage::missingBefore)) {
+      // It may be what other messages have missed or quote.
+      loader.reload(chat);
+    }
 
     model.typists.arrived(arrived);
     chat.encrypted = !(arrived.protection() instanceof Protection.None);
@@ -135,11 +149,9 @@ final class LiveFeed {
     }
     if (arrived.own()) {
       chat.accepted = true;
-      chat.unread = 0;
     } else if (chat == model.chats.open() && model.listener.isReading(chat)) {
       loader.markAllRead(chat);
     } else if (arrived.hlc() >= chat.joined) {
-      chat.unread++;
       model.requests.announce(chat);
       if (arrived.mentionsUser() && !chat.isRequest()) {
         model.listener.mentioned(chat);
@@ -154,9 +166,7 @@ final class LiveFeed {
         model.requests.checkAll();
       }
       chat.readUpTo = Math.max(chat.readUpTo, read.position());
-      if (chat.loaded && chat.newestReceived(model.self) <= read.position()) {
-        chat.unread = 0;
-      }
+      model.rows.update(chat);
     } else if (chat.recipient instanceof Recipient.Peer) {
       chat.peerRead = new ReadPosition(read.position(), read.timeMs());
     }
@@ -175,6 +185,7 @@ final class LiveFeed {
       known.ifPresent(this::left);
     } else {
       Chat chat = model.chats.with(group);
+      model.mayLackMessages |= mayRevealMessages(change.op());
       if (known.isEmpty()) {
         chat.accepted = change.op().author().equals(model.self);
         loader.refresh();
@@ -192,7 +203,14 @@ final class LiveFeed {
     }
   }
 
+  /** No event has brought what was written while the node lacked the user's add, or a late op. */
+  private boolean mayRevealMessages(MemberOp op) {
+    return op.target().equals(model.self)
+        || model.client.reader().nowMs() - Hlc.physicalMs(op.hlc()) > LATE_MS;
+  }
+
   private void left(Chat chat) {
+    model.rows.update(chat);
     if (chat == model.chats.open()) {
       model.listener.removed(chat);
     } else {

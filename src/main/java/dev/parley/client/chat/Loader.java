@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -8,26 +7,31 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.e2ee.Protection;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Loads the data of a {@link ChatModel} on demand. */
 final class Loader {
 
-  private static final int CONVERSATIONS = 200;
   private static final int REQUESTS = 30;
   private static final int MESSAGES = 100;
   private static final int GROUPS_WITH_MENTIONS = 20;
@@ -35,15 +39,14 @@ final class Loader {
   /** The most members of a group whose names are fetched when it is opened. */
   private static final int MEMBERS = 500;
 
-  /** A comparison of nodes skips the newest records, which may still be in transit. */
-  private static final long NOT_COMPARED_MS = 10_000;
-
   private final ChatClient client;
   private final ChatModel model;
   private final boolean marksRead;
 
-  /** Whether the conversations after the first page are listed, or are being listed. */
-  private boolean listsOlder;
+  /** Whether the conversations are being listed, and whether that has to be done once more. */
+  private boolean isListing;
+
+  private boolean listsAgain;
 
   /**
    * @param marksRead whether to publish the user's read positions
@@ -57,7 +60,7 @@ final class Loader {
   /** Reads the shared settings, and loads again what they change. */
   void loadSettings() {
     // Answers can overtake each other, so the latest one is used.
-    model.use(client.reader().blocking(), read -> apply(client.reader().lastBlocking()));
+    model.use(call(client.reader()::blocking), read -> apply(client.reader().lastBlocking()));
   }
 
   private void apply(Blocking blocking) {
@@ -91,7 +94,6 @@ final class Loader {
     if (model.connection == Connection.CONNECTING) {
       return;
     }
-    listsOlder = false;
     refresh();
     if (model.chats.open() != null) {
       loadNewest(model.chats.open());
@@ -99,41 +101,53 @@ final class Loader {
     }
   }
 
-  /** Lists the latest conversations again. The first time, it lists all accepted ones. */
+  private <T> Future<T> call(Callable<T> procedure) {
+    return client.encrypted().plain().procedures().call(procedure);
+  }
+
+  /**
+   * Lists all accepted conversations and the latest requests again. A flood of events causes few
+   * lists.
+   */
   void refresh() {
+    listsAgain = isListing;
+    if (isListing) {
+      return;
+    }
+    isListing = true;
+    model.rows.listingBegins();
     // The user's own name is never shown, but somebody else may imitate it.
     learnNames(List.of(model.self));
     model.use(
-        client.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, null),
-        answer -> {
-          show(answer.page());
-          if (!listsOlder && !answer.isLocal()) {
-            listsOlder = true;
-            listOlder(answer.page().next());
-          }
-        });
-    model.use(
-        client.conversations(InboxFilter.REQUESTS, REQUESTS, null), answer -> show(answer.page()));
-  }
-
-  private void listOlder(String after) {
-    if (after == null) {
-      return;
-    }
-    model.use(
-        client.conversations(InboxFilter.ACCEPTED, CONVERSATIONS, after),
-        answer -> {
-          show(answer.page());
-          listOlder(answer.page().next());
+        call(this::list),
+        lines -> {
+          show(lines);
+          listed();
         },
         failure -> {
-          listsOlder = false;
           model.listener.failed(failure);
+          listed();
         });
   }
 
-  private void show(ConversationPage page) {
-    List<Conversation> lines = page.conversations();
+  private List<Conversation> list() {
+    Conversations all = new Conversations(client.reader());
+    return Stream.of(
+            all.list(InboxFilter.ACCEPTED, Conversations.MAX_CHATS, null),
+            all.list(InboxFilter.REQUESTS, REQUESTS, null))
+        .flatMap(answer -> answer.page().conversations().stream())
+        .toList();
+  }
+
+  private void listed() {
+    isListing = false;
+    model.rows.listingEnds();
+    if (listsAgain) {
+      refresh();
+    }
+  }
+
+  private void show(List<Conversation> lines) {
     model.chats.update(lines);
     findMentions(lines.stream().map(line -> model.chats.with(line.recipient())).toList());
     model.requests.check(
@@ -170,7 +184,7 @@ final class Loader {
     if (chat.loaded) {
       read(chat);
     }
-    chat.changes.applyTime();
+    chat.show();
     loadNewest(chat);
     loadGroup(chat);
   }
@@ -184,14 +198,13 @@ final class Loader {
 
   /** Asks for the timer of a dialog. Without a connection it is the one that the device knows. */
   void loadTimer(Chat chat) {
-    if (chat.recipient instanceof Recipient.Peer) {
-      Future<Duration> known =
-          client
-              .encrypted()
-              .plain()
-              .compute(() -> client.reader().notes().read(chat.recipient).duration());
+    if (chat.recipient instanceof Recipient.Peer dialog) {
       model.use(
-          client.timer(chat.recipient).recover(failure -> known), timer -> chat.timer = timer);
+          client
+              .timer(dialog)
+              .recover(
+                  failure -> call(() -> ChatWriter.durationOf(client.reader().knownTimer(dialog)))),
+          timer -> chat.timer = timer);
     }
   }
 
@@ -203,7 +216,8 @@ final class Loader {
     chat.joined = group.joined();
     chat.timer = group.timer();
     chat.hasHistory = group.hasHistory();
-    model.use(client.reader().facts(chat.recipient), chat.changes::setFacts);
+    // The ops decide whose messages and deletes count.
+    reload(chat);
     if (chat.firstNew != null && chat.firstNew.hlc() < chat.joined) {
       chat.firstNew = chat.firstAfter(0, model.self);
     }
@@ -220,18 +234,19 @@ final class Loader {
         client.messages(chat.recipient, MessageFilter.latest(MESSAGES)),
         answer -> {
           ChatPage page = answer.page();
+
           boolean isJoined =
-              page.messages().stream().anyMatch(read -> chat.entries.contains(Entry.of(read)));
+              chat.loaded && page.messages().stream().anyMatch(chat.entries::contains);
           if (!isJoined) {
-            chat.entries.removeIf(entry -> !entry.isPending());
-          }
-          if (!isJoined || !chat.loaded) {
             chat.earlier = page.next();
+            // What is newer than the page has arrived meanwhile.
+            page.messages().stream().max(Comparator.naturalOrder()).ifPresent(chat::dropBefore);
           }
           chat.loaded = true;
           chat.peerRead = page.peerRead();
           chat.newestListed = page.readPosition();
           add(chat, page);
+          reload(chat);
           loadTimer(chat);
           if (chat == model.chats.open()) {
             read(chat);
@@ -248,16 +263,16 @@ final class Loader {
   }
 
   /** See {@link ChatModel#loadUntil}. */
-  void loadUntil(Chat chat, Hash id, Consumer<Optional<Entry>> found) {
-    loadUntil(chat, id, Chat.MAX_ENTRIES / PageFetch.PAGE, found);
+  void loadUntil(Chat chat, Hash id, Consumer<Optional<ChatMessage>> found) {
+    loadUntil(chat, id, Chat.MAX_ENTRIES / ChatReader.MAX_PAGE, found);
   }
 
-  private void loadUntil(Chat chat, Hash id, int pages, Consumer<Optional<Entry>> found) {
-    Optional<Entry> loaded = chat.entry(id);
+  private void loadUntil(Chat chat, Hash id, int pages, Consumer<Optional<ChatMessage>> found) {
+    Optional<ChatMessage> loaded = chat.entry(id);
     if (loaded.isPresent() || chat.earlier == null || pages == 0) {
       found.accept(loaded);
     } else {
-      loadEarlier(chat, PageFetch.PAGE, () -> loadUntil(chat, id, pages - 1, found));
+      loadEarlier(chat, ChatReader.MAX_PAGE, () -> loadUntil(chat, id, pages - 1, found));
     }
   }
 
@@ -269,6 +284,7 @@ final class Loader {
           chat.loading = false;
           chat.earlier = answer.page().next();
           add(chat, answer.page());
+          reload(chat);
           model.listener.loaded(chat);
           then.run();
         },
@@ -278,26 +294,45 @@ final class Loader {
         });
   }
 
-  /** Decrypts the loaded messages whose key was missing, after new keys have arrived. */
-  void decryptAgain(Chat chat) {
-
-    long oldest =
-        chat.entries.stream()
-            .filter(entry -> !entry.isPending())
-            .mapToLong(Entry::hlc)
-            .findFirst()
-            .orElse(Long.MAX_VALUE);
+  /**
+   * Reads the row and the loaded messages of a chat again, since the store has changed. It asks no
+   * node.
+   */
+  void reload(Chat chat) {
+    model.rows.update(chat);
+    chat.isStale = chat.arrivedMeanwhile != null;
+    Position start = chat.loaded && chat.earlier == null ? Position.START : chat.start();
+    if (chat.isStale || start == null) {
+      return;
+    }
+    chat.arrivedMeanwhile = new ArrayList<>();
+    History.Range range = new History.Range(start, Position.END, false);
     model.use(
-        client.reader().openEarlier(chat.recipient, chat.locked(), oldest),
-        read -> {
-          chat.add(read.stream().map(Entry::of).filter(chat.entries::contains).toList());
-          loadTimer(chat);
+        call(() -> client.reader().stored(chat.recipient, range, Chat.MAX_ENTRIES)),
+        all -> reloaded(chat, start, all.stream().filter(ChatMessage::isShown).toList()),
+        failure -> {
+          chat.arrivedMeanwhile = null;
+          model.listener.failed(failure);
         });
+  }
+
+  private void reloaded(Chat chat, Position start, List<ChatMessage> messages) {
+    Map<Hash, ChatMessage> all = new HashMap<>();
+    Stream.concat(chat.arrivedMeanwhile.stream(), messages.stream())
+        .forEach(one -> all.put(one.id(), one));
+    chat.arrivedMeanwhile = null;
+    if (chat.start() != null || chat.loaded) {
+      chat.replace(start, all.values().stream().sorted().toList());
+      learnNames(messages.stream().flatMap(message -> message.users().stream()).toList());
+    }
+    if (chat.isStale) {
+      reload(chat);
+    }
   }
 
   private void add(Chat chat, ChatPage page) {
     List<ChatMessage> shown = page.messages();
-    chat.add(shown.stream().map(Entry::of).toList());
+    chat.add(shown);
 
     if (chat.encrypted == null && !shown.isEmpty()) {
       chat.encrypted = !(shown.get(0).protection() instanceof Protection.None);
@@ -325,7 +360,15 @@ final class Loader {
         Math.max(before, received <= before && chat.unread > 0 ? chat.newest() : received);
     chat.unread = 0;
     if (marksRead && model.chats.settings().readReceipts() && chat.readUpTo > before) {
-      model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> {});
+      model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> model.rows.update(chat));
+    } else if (marksRead && chat.entries.stream().anyMatch(ChatMessage::isLate)) {
+      model.use(
+          client
+              .encrypted()
+              .plain()
+              .procedures()
+              .run(() -> client.storage().history().markSeen(chat.recipient.chat(model.self))),
+          seen -> model.rows.update(chat));
     }
   }
 
@@ -379,7 +422,7 @@ final class Loader {
         .filter(domain -> "message".equals(domain.getString("domain")))
         .map(domain -> domain.getLong("equal_ms_ago"))
         .filter(ago -> ago != null)
-        .map(ago -> nowMs - ago - NOT_COMPARED_MS)
+        .map(ago -> nowMs - ago - Limits.LIVE_EDGE_MS)
         .toList();
   }
 

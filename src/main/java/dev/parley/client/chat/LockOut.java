@@ -1,52 +1,64 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClient;
-import dev.parley.client.IdentityBlob;
-import dev.parley.client.MessageFilter;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.OwnGroups;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StoredChat;
+import dev.parley.client.store.StoredMessage;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
 import dev.parley.protocol.Terms;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * Moves a user from a stolen key to a new one. It notes no progress: each step finds out from the
- * node whether it is done, so after a crash all of it can run again. For one use only.
+ * node whether it is done, so after a crash all of it can run again. For one use; the methods
+ * block.
  */
 final class LockOut {
-  private static final int PAGE = 500;
 
-  /** The most pages to read of one list, since a thief or a node could make it endless. */
-  private static final int PAGES = 40;
+  private static final int COPIED_AT_ONCE = 500;
 
   private final ChatClient old;
   private final ChatStorage oldStorage;
@@ -70,156 +82,110 @@ final class LockOut {
   }
 
   /** The old key names the new one as its successor. */
-  Future<LockedOut> bySuccession() {
-    return handOver()
-        .recover(
-            failure -> isRefused(failure) ? Future.succeededFuture() : Future.failedFuture(failure))
-        .compose(done -> enter())
-        .compose(done -> moveIn());
+  LockedOut bySuccession() {
+    isRefused(this::handOver);
+    JsonObject body = JsonObject.of("predecessor", old.address().toString());
+    if (isRefused(
+        () ->
+            await(
+                next.encrypted()
+                    .plain()
+                    .requests()
+                    .query("/network/successors", body, json -> json)))) {
+      throw new Malformed(
+          "the old key is out of the network, and did not name this one: ask an admin for a link that replaces it");
+    }
+    return moveIn();
   }
 
   /** The new key comes in by an admin's link. */
-  Future<LockedOut> byLink(JoinLink link) {
-    return next.network()
-        .get()
-        .<Void>mapEmpty()
-        .recover(
-            failure ->
-                isRefused(failure)
-                    ? next.links().join(link).mapEmpty()
-                    : Future.failedFuture(failure))
-        .compose(done -> moveIn());
+  LockedOut byLink(JoinLink link) {
+    if (isRefused(() -> await(next.network().get()))) {
+      await(next.links().join(link));
+    }
+    return moveIn();
   }
 
-  private static boolean isRefused(Throwable failure) {
-    return failure instanceof ApiException refusal && refusal.code().equals("not_invited");
+  /** Runs requests, and returns whether the node has said that their key is not in the network. */
+  private static boolean isRefused(Runnable requests) {
+    try {
+      requests.run();
+      return false;
+    } catch (ApiException e) {
+      if (!e.code().equals("not_invited")) {
+        throw e;
+      }
+      return true;
+    }
   }
 
-  private Future<Void> handOver() {
-    return old.network()
-        .get()
-        .compose(
-            network ->
-                old.encrypted()
-                    .readKeyChanges()
-                    .compose(this::requireMayLeave)
-
-                    // The shared settings are not read again: the latest changes may be the
-                    // thief's.
-                    .compose(may -> listChats(null, PAGES))
-                    .compose(
-                        listed ->
-                            oldStorage.history() == null
-                                ? Future.succeededFuture()
-                                : each(chats.values(), this::saveMessages))
-                    .compose(saved -> new OwnGroups(leaving).all())
-                    .compose(groups -> each(groups, group -> leaveGroup(group.chat())))
-                    .compose(left -> leaveRoster(network)));
+  /** The shared settings are not read again: the latest changes may be the thief's. */
+  private void handOver() {
+    Network network = await(old.network().get());
+    requireMayLeave(await(old.encrypted().readKeyChanges()));
+    new Conversations(old.reader())
+        .list(InboxFilter.ACCEPTED, Conversations.MAX_CHATS, null)
+        .page()
+        .conversations()
+        .forEach(chat -> chats.put(chat.chat(), chat));
+    // The new key can read none of the old messages, so the device fetches them now.
+    each(
+        chats.values(),
+        chat ->
+            old.reader()
+                .catchUp(chat.recipient(), false, ChatReader.MAX_PAGE, () -> Position.START));
+    each(await(new OwnGroups(leaving).all()), group -> leaveGroup(group.chat()));
+    leaveRoster(network);
   }
 
   /** The node would refuse only the last step, and the user would be out of all groups. */
-  private Future<Void> requireMayLeave(KeyChanges changes) {
+  private void requireMayLeave(KeyChanges changes) {
     if (changes.mustWait(old.address(), leaving.nowMs())) {
-      return Future.failedFuture(
-          new Malformed(
-              "you got this key less than a day ago: wait, or ask an admin to replace it"));
+      throw new Malformed(
+          "you got this key less than a day ago: wait, or ask an admin to replace it");
+    } else if (changes.isOut(next.address()) || old.address().equals(next.address())) {
+      throw new Malformed("the new key has been in this network before");
     }
-    return changes.isOut(next.address()) || old.address().equals(next.address())
-        ? Future.failedFuture(new Malformed("the new key has been in this network before"))
-        : Future.succeededFuture();
   }
 
-  private Future<Void> listChats(String after, int pages) {
-    return old.conversations(InboxFilter.ACCEPTED, PAGE, after)
-        .compose(
-            answer -> {
-              answer.page().conversations().forEach(chat -> chats.put(chat.chat(), chat));
-              String more = answer.page().next();
-              return more == null || pages == 1
-                  ? Future.succeededFuture()
-                  : listChats(more, pages - 1);
-            });
-  }
-
-  /** The new key can read none of the old messages, so the history gets them now. */
-  private Future<?> saveMessages(Conversation chat) {
-    return saveMessages(chat.recipient(), MessageFilter.latest(PAGE), PAGES);
-  }
-
-  private Future<Void> saveMessages(Recipient chat, MessageFilter filter, int pages) {
-    return old.messages(chat, filter)
-        .compose(
-            answer -> {
-              String more = answer.page().next();
-              return more == null || pages == 1
-                  ? Future.succeededFuture()
-                  : saveMessages(chat, filter.next(more), pages - 1);
-            });
-  }
-
-  private Future<?> leaveGroup(Hash chat) {
+  private void leaveGroup(Hash chat) {
     GroupClient groups = leaving.groups();
-    return groups
-        .ops(chat)
-        .compose(ops -> leaving.compute(() -> GroupState.of(ops)))
-        .compose(
-            state -> {
-              if (!state.membership(old.address()).isAdmin()
-                  || state.membership(next.address()).isAdmin()) {
-                return groups.leave(chat);
-              }
-              Change add = Change.add(next.address(), Role.ADMIN);
-              Change leave = Change.remove(old.address(), Role.MEMBER);
-              // In one request: a full group has no room for both keys.
-              return GroupClient.isFull(state)
-                  ? groups
-                      .sender()
-                      .sendAll(chat, List.of(add, leave))
-                      .recover(stale -> groups.leave(chat))
-                  : groups.sender().send(chat, add).compose(added -> groups.leave(chat));
-            });
+    GroupState state = GroupState.of(await(groups.ops(chat)));
+    boolean passesRole =
+        state.membership(old.address()).isAdmin() && !state.membership(next.address()).isAdmin();
+    Change add = Change.add(next.address(), Role.ADMIN);
+    if (passesRole && GroupClient.isFull(state)) {
+      // In one request: a full group has no room for both keys.
+      List<Change> both = List.of(add, Change.remove(old.address(), Role.MEMBER));
+      await(groups.sender().sendAll(chat, both).recover(stale -> groups.leave(chat)));
+      return;
+    } else if (passesRole) {
+      await(groups.sender().send(chat, add));
+    }
+    await(groups.leave(chat));
   }
 
-  private Future<Void> leaveRoster(Network network) {
-    Terms terms = Consent.terms(network.id(), old.address(), nextKey);
-    Change leave = Change.remove(old.address(), Role.MEMBER).withTerms(terms);
+  private void leaveRoster(Network network) {
     OpSender sender = leaving.groups().sender();
-    Future<?> promoted =
-        network.isAdmin()
-            ? sender.send(network.id(), Change.add(next.address(), Role.ADMIN))
-            : Future.succeededFuture();
-    return promoted.compose(done -> sender.send(network.id(), leave)).mapEmpty();
+    if (network.isAdmin()) {
+      await(sender.send(network.id(), Change.add(next.address(), Role.ADMIN)));
+    }
+    Terms consent = Consent.terms(network.id(), old.address(), nextKey);
+    await(sender.send(network.id(), Change.remove(old.address(), Role.MEMBER).withTerms(consent)));
   }
 
-  private Future<?> enter() {
-    JsonObject body = new JsonObject().put("predecessor", old.address().toString());
-    return next.encrypted()
-        .plain()
-        .requests()
-        .query("/network/successors", body, json -> json)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    isRefused(failure)
-                        ? new Malformed(
-                            "the old key is out of the network, and did not name this one: ask an admin for a link that replaces it")
-                        : failure));
+  private LockedOut moveIn() {
+    copyStorage();
+    await(next.encrypted().keys().restore());
+    copyProfile();
+    each(nextStorage.shared().read().contacts().keySet(), this::copyTimer);
+    await(next.devices().sync());
+    LockedOut left = report(await(new OwnGroups(next.encrypted().plain()).all()));
+    nextStorage.release();
+    return left;
   }
 
-  private Future<LockedOut> moveIn() {
-    return leaving
-        .compute(this::copyStorage)
-        .compose(copied -> next.encrypted().keys().restore())
-        .compose(published -> copyProfile())
-        .compose(
-            published -> leaving.compute(() -> nextStorage.shared().read().contacts().keySet()))
-        .compose(contacts -> each(contacts, this::copyTimer))
-        .compose(done -> next.devices().sync())
-        .compose(done -> new OwnGroups(next.encrypted().plain()).all())
-        .compose(this::report);
-  }
-
-  private Void copyStorage() {
+  private void copyStorage() {
     long nowMs = leaving.nowMs();
     // The peers know no timer in the new dialogs, so each is set again by a message.
     nextStorage
@@ -228,112 +194,150 @@ final class LockOut {
             oldStorage.shared().entries().stream().filter(entry -> !entry.isTimer()).toList(),
             nowMs);
     nextStorage.shared().addFormerKey(old.address(), nowMs);
-    if (oldStorage.history() != null) {
-      oldStorage.history().conversations().stream()
-          .filter(Conversation::accepted)
-          .forEach(chat -> chats.putIfAbsent(chat.chat(), chat));
-      if (nextStorage.history() != null) {
-        nextStorage.history().whole().takeOver(oldStorage.history());
+    old.reader().eraseExpired();
+    StoreView view = old.reader().view();
+    for (StoredChat chat : oldStorage.chats().all()) {
+      if (view.isAccepted(chat) && !chat.isRemoved) {
+        chats.computeIfAbsent(chat.recipient.chat(old.address()), id -> view.row(chat));
       }
+      copyMessages(chat.recipient);
     }
-    List<DeviceMap.Accepted> dialogs = new ArrayList<>();
-    for (Conversation chat : chats.values()) {
-      if (chat.peer() != null) {
-        Address peer = chat.peer().equals(old.address()) ? next.address() : chat.peer();
-        dialogs.add(new DeviceMap.Accepted(new Recipient.Peer(peer), 0, chat.activityMs()));
-      }
-    }
+    List<DeviceMap.Accepted> dialogs =
+        chats.values().stream()
+            .filter(
+                chat ->
+                    chat.peer() != null
+                        && (chat.last() != null || !chat.peer().equals(old.address())))
+            .map(
+                chat ->
+                    new DeviceMap.Accepted(
+                        new Recipient.Peer(present(chat.peer())), 0, chat.activityMs()))
+            .toList();
     nextStorage.shared().addAccepted(dialogs, nowMs);
-    return null;
   }
 
-  private Future<Void> copyProfile() {
-    ParleyClient client = next.encrypted().plain();
-    return client
-        .identity(old.address())
-        .map(found -> found.flatMap(it -> IdentityBlob.parse(it.blob())).orElse(IdentityBlob.EMPTY))
-        .compose(
-            profile ->
-                profile
-                    .name()
-                    .map(next.encrypted()::setName)
-                    .orElseGet(Future::succeededFuture)
-                    .compose(
-                        named ->
-                            profile
-                                .picture()
-                                .map(next::setPicture)
-                                .orElseGet(Future::succeededFuture)));
+  private Address present(Address user) {
+    return user.equals(old.address()) ? next.address() : user;
+  }
+
+  /** The dialogs of the old key become those of the new one, as if that had written them. */
+  private void copyMessages(Recipient chat) {
+    History history = oldStorage.history();
+    Iterator<StoredMessage> rows =
+        history
+            .scan(chat.chat(old.address()), History.Range.OLDEST_FIRST)
+            .flatMap(message -> history.rowsOf(message).stream())
+            .filter(
+                row ->
+                    row.posted().erased() == null
+                        && !row.read().awaitsKey()
+                        && (row.isShown() || row.isChange()))
+            .filter(row -> !(row.posted().content() instanceof Content.Timer))
+            .iterator();
+    Recipient to =
+        chat instanceof Recipient.Peer peer ? new Recipient.Peer(present(peer.address())) : chat;
+    while (rows.hasNext()) {
+      List<StoredMessage> some = new ArrayList<>();
+      while (rows.hasNext() && some.size() < COPIED_AT_ONCE) {
+        some.add(StoredMessage.of(inOwnDialog(rows.next().read()), leaving.nowMs()));
+      }
+      nextStorage
+          .history()
+          .add(some, ChatFacts.of(next.address(), to, null, user -> false), leaving.nowMs());
+    }
+  }
+
+  private ReadMessage inOwnDialog(ReadMessage read) {
+    Message it = read.message();
+    if (it.kind() != ChatKind.DM) {
+      return read;
+    }
+    Address author = present(it.author());
+    Address peer = present(it.peer());
+    Signed by = it.signed();
+    Signed signed =
+        new Signed(author, by.originTs(), by.origin(), by.version(), by.signature(), by.hlc());
+    Message moved =
+        Message.stored(
+            it.key(),
+            Ids.dmChat(author, peer),
+            ChatKind.DM,
+            peer,
+            it.type(),
+            it.textUtf8(),
+            it.control(),
+            it.directive(),
+            signed);
+    return new ReadMessage(moved, moved, read.protection());
+  }
+
+  private void copyProfile() {
+    IdentityBlob profile =
+        await(next.encrypted().plain().identity(old.address()))
+            .flatMap(it -> IdentityBlob.parse(it.blob()))
+            .orElse(IdentityBlob.EMPTY);
+    profile.name().ifPresent(name -> await(next.encrypted().setName(name)));
+    profile.picture().ifPresent(picture -> await(next.setPicture(picture)));
   }
 
   /** Otherwise new messages would stay, in a dialog where they used to disappear. */
-  private Future<?> copyTimer(Address peer) {
-    Recipient dialog = new Recipient.Peer(peer);
-    return peer.equals(old.address())
-        ? Future.succeededFuture()
-        : leaving
-            .compute(() -> old.reader().notes().read(dialog).duration())
-            .compose(timer -> KeyChangeClient.keepTimer(next, dialog, timer));
+  private void copyTimer(Address peer) {
+    Recipient.Peer dialog = new Recipient.Peer(peer);
+    if (!peer.equals(old.address())) {
+      KeyChangeClient.keepTimer(
+          next, dialog, ChatWriter.durationOf(old.reader().knownTimer(dialog)));
+    }
   }
 
-  private Future<LockedOut> report(List<Conversation> groups) {
+  private LockedOut report(List<Conversation> groups) {
     Map<Hash, String> waiting = new LinkedHashMap<>();
     chats.values().stream()
         .filter(chat -> chat.peer() == null)
         .forEach(chat -> waiting.put(chat.chat(), chat.title()));
     groups.forEach(group -> waiting.remove(group.chat()));
     List<Hash> created = new ArrayList<>();
-    return each(groups, group -> accept(group, created))
-        .compose(done -> next.network().letInBy(old.address()).otherwise(List.of()))
-        .map(invited -> new LockedOut(created, waiting, invited));
+    each(groups, group -> accept(group, created));
+    return new LockedOut(
+        created, waiting, await(next.network().letInBy(old.address()).otherwise(List.of())));
   }
 
   /** Accepts a group that the old key had accepted, and notes if that key has created it. */
-  private Future<?> accept(Conversation group, List<Hash> created) {
-    return next.encrypted()
-        .groupOps(group.chat())
-        .compose(
-            ops -> {
-              if (ops.stream()
-                  .anyMatch(
-                      op -> op.type() == OpType.CREATE && op.author().equals(old.address()))) {
-                created.add(group.chat());
-              }
-              long added =
-                  ops.stream()
-                      .filter(op -> op.target().equals(next.address()))
-                      .mapToLong(MemberOp::hlc)
-                      .max()
-                      .orElse(0);
-              return group.accepted()
-                      || !chats.containsKey(group.chat()) && !created.contains(group.chat())
-                  ? Future.succeededFuture()
-                  : next.markRead(group.recipient(), added);
-            });
+  private void accept(Conversation group, List<Hash> created) {
+    List<MemberOp> ops = await(next.encrypted().groupOps(group.chat()));
+    if (ops.stream()
+        .anyMatch(op -> op.type() == OpType.CREATE && op.author().equals(old.address()))) {
+      created.add(group.chat());
+    }
+    if (!group.accepted() && (chats.containsKey(group.chat()) || created.contains(group.chat()))) {
+      long added =
+          ops.stream()
+              .filter(op -> op.target().equals(next.address()))
+              .mapToLong(MemberOp::hlc)
+              .max()
+              .orElse(0);
+      await(next.markRead(group.recipient(), added));
+    }
   }
 
   /**
    * Runs a step for each chat. One chat that fails must not stop the lock-out, since a thief can
    * make such chats. An outage does stop it, so that no group is left behind for that.
    */
-  private static <T> Future<Void> each(Collection<T> chats, Function<T, Future<?>> step) {
-    Future<Void> done = Future.succeededFuture();
+  private static <T> void each(Collection<T> chats, Consumer<T> step) {
     for (T chat : List.copyOf(chats)) {
-      done =
-          done.compose(before -> step.apply(chat).<Void>mapEmpty().recover(LockOut::skipIfFinal));
+      try {
+        step.accept(chat);
+      } catch (ApiException e) {
+        if (!e.code().equals("group_busy")
+            && (e.code().equals("not_invited") || Retries.isTemporary(e))) {
+          throw e;
+        }
+      } catch (UntrustedAnswerException
+          | Malformed
+          | NoEncryptionException
+          | MissingKeysException e) {
+        // It concerns this chat alone.
+      }
     }
-    return done;
-  }
-
-  private static Future<Void> skipIfFinal(Throwable failure) {
-    boolean isAboutChat =
-        failure instanceof ApiException refusal
-            ? refusal.code().equals("group_busy")
-                || !isRefused(failure) && !Retries.isTemporary(failure)
-            : failure instanceof UntrustedAnswerException
-                || failure instanceof Malformed
-                || failure instanceof NoEncryptionException
-                || failure instanceof MissingKeysException;
-    return isAboutChat ? Future.succeededFuture() : Future.failedFuture(failure);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
@@ -16,5 +15,4 @@ import java.util.Map;
  *     this device knows them
  * @param invited the people whom the old key has let in. A thief may have invited some of them
  */
-@Stable
 public record LockedOut(List<Hash> created, Map<Hash, String> waiting, List<Address> invited) {}

@@ -1,26 +1,36 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.ApiException;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
+import dev.parley.client.ClosedException;
+import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
+import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.chat.ChatModel.Connection;
-import dev.parley.client.conversation.Posted;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileProgress;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.StorageException;
+import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Hash;
-import java.util.ArrayDeque;
+import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
-/** Sends messages and changes one after the other, and keeps them while there is no connection. */
+/**
+ * Sends the texts and changes of a {@link ChatModel}, and keeps them while there is no connection,
+ * also for the next program. Use it on the model's thread.
+ */
 final class Outbox {
 
   private static final int MAX_WAITING = 100;
@@ -28,153 +38,250 @@ final class Outbox {
   /** The limit of queued messages with files, which may have temporary copies. */
   private static final int MAX_FILES = 10;
 
-  private static final Set<String> BUSY =
-      Set.of("rate_limited", "overloaded", "unavailable", "store_timeout", "moved_on");
-
   private final ChatModel model;
-  private final Deque<Letter> letters = new ArrayDeque<>();
+  private final ChatClient client;
+  private final Procedures procedures;
+  private final OutboxStore store;
+  private final List<OutboxLetter> letters = new ArrayList<>();
 
-  /** Those whose peer has no key. They wait apart, so that they hold up no other chat. */
-  private final List<Letter> parked = new ArrayList<>();
+  /** The end of the last work on the store. Letters are stored in their order. */
+  private Future<?> stored = Future.succeededFuture();
 
-  private boolean retriesParked;
-  private boolean sending;
-
-  /** The id of the first queued message if it may already be stored, otherwise null. */
-  private Hash unconfirmed;
-
-  private sealed interface Letter {
-    Chat chat();
-  }
-
-  private record Text(Chat chat, Entry entry, Outgoing message) implements Letter {}
+  /** Whether the letters of earlier programs are here. They go first. */
+  private boolean isLoaded = true;
 
   /**
-   * @param files to withdraw first
+   * @param sent null if an earlier attempt or another program has sent it
+   * @param message null if the store does not show it
    */
-  private record Change(
-      Chat chat, Posted change, List<MessageState> targets, List<Attachment> files)
-      implements Letter {}
+  private record Outcome(Sent sent, ChatMessage message) {}
 
   Outbox(ChatModel model) {
     this.model = model;
+    this.client = model.client;
+    this.procedures = client.encrypted().plain().procedures();
+    this.store = new OutboxStore(client.storage());
   }
 
-  /** Sends a message; returns false if too many are waiting already. */
-  boolean send(Chat chat, Outgoing message) {
-    boolean isFull =
-        letters.size() + parked.size() >= MAX_WAITING
-            || !message.files().isEmpty()
-                && letters.stream()
-                        .filter(
-                            letter -> letter instanceof Text it && !it.message.files().isEmpty())
-                        .count()
-                    >= MAX_FILES;
-    if (isFull) {
-      return false;
-    }
-    letters.add(new Text(chat, chat.send(message.content()), message));
-    retry();
-    return true;
+  /** Takes over what earlier programs have not sent. */
+  void load() {
+    isLoaded = false;
+    Future<List<OutboxLetter>> earlier =
+        inOrder(
+            () -> store.load((letter, cause) -> model.execute(() -> tellRefused(letter, cause))));
+    model.use(
+        earlier,
+        this::loaded,
+        failure -> {
+          model.listener.failed(failure);
+          loaded(List.of());
+        });
+  }
+
+  private void loaded(List<OutboxLetter> earlier) {
+    isLoaded = true;
+    Set<Hash> known = letters.stream().map(letter -> letter.id).collect(Collectors.toSet());
+    letters.addAll(0, earlier.stream().filter(letter -> !known.contains(letter.id)).toList());
+    earlier.forEach(letter -> show(letter.chat));
+    sendNext();
+  }
+
+  private <T> Future<T> inOrder(Callable<T> work) {
+    Future<T> done = stored.transform(before -> procedures.spawn(work));
+    stored = done;
+    return done;
+  }
+
+  /** Completes when the store has all letters that were added so far. */
+  Future<?> stored() {
+    return stored;
+  }
+
+  int size() {
+    return letters.size();
   }
 
   /**
-   * Sends a reaction, edit, delete or timer; returns false if too many messages are waiting
-   * already.
+   * Sends a text or a change; returns false if too many are waiting already.
    *
-   * @param targets the messages that it changes
+   * @param text null for a change
    */
-  boolean change(Chat chat, Content content, List<MessageState> targets) {
-    return change(chat, content, targets, List.of());
-  }
-
-  /** The same for a delete, with the user's files to withdraw. */
-  boolean change(Chat chat, Content content, List<MessageState> targets, List<Attachment> files) {
-    if (letters.size() + parked.size() >= MAX_WAITING) {
+  boolean add(Chat chat, Outgoing text, Content content) {
+    byte[] id = new byte[Hash.LENGTH];
+    SharedRandom.INSTANCE.nextBytes(id);
+    OutboxLetter letter =
+        new OutboxLetter(
+            store, Hash.of(id), chat.recipient, client.reader().nowMs(), text, content);
+    long withFiles = letters.stream().filter(other -> !other.uploads().isEmpty()).count();
+    if (size() >= MAX_WAITING || !letter.uploads().isEmpty() && withFiles >= MAX_FILES) {
       return false;
     }
-    Posted change =
-        chat.changes.unsent(
-            content, targets.stream().mapToLong(MessageState::lastOwnChange).max().orElse(0));
-    chat.changes.addPending(change);
-    letters.add(new Change(chat, change, targets, files));
+    letter.saved = inOrder(() -> ChatReader.tryToFetch(() -> store.add(letter)));
+    letters.add(letter);
+    chat.accepted |= text != null;
+    show(chat.recipient);
     retry();
     return true;
   }
 
-  /** Sends what is queued. Those who had no key may have one now, and their messages come first. */
+  private void show(Recipient chat) {
+    model
+        .chats
+        .with(chat)
+        .setPending(letters.stream().filter(letter -> letter.chat.equals(chat)).toList());
+  }
+
+  /** Tries again to send what waits for a connection, or for the key of a peer. */
   void retry() {
-    retriesParked = true;
+    letters.forEach(letter -> letter.isWaiting = false);
     sendNext();
   }
 
   private void sendNext() {
-    if (retriesParked && !sending && unconfirmed == null) {
-      retriesParked = false;
-      while (!parked.isEmpty()) {
-        letters.addFirst(parked.remove(parked.size() - 1));
+    Set<OutboxLetter.Lane> lanes = new HashSet<>();
+    for (OutboxLetter letter : List.copyOf(letters)) {
+      if (isLoaded
+          && lanes.add(letter.lane())
+          && letters.contains(letter)
+          && !letter.isSending
+          && !letter.isWaiting) {
+        send(letter);
       }
     }
-    if (sending || letters.isEmpty()) {
+  }
+
+  private void send(OutboxLetter letter) {
+    letter.isSending = true;
+    if (model.connection == ChatModel.Connection.LIVE && !letter.waitsForKey) {
+      remarkLane(letter, "");
+    }
+    letter.uploads().forEach(file -> showProgress(letter, file));
+    model.use(
+        letter.saved.transform(saved -> procedures.spawn(() -> deliver(letter))),
+        outcome -> sent(letter, outcome),
+        failure -> failed(letter, failure));
+  }
+
+  /** It runs as a procedure. */
+  private Outcome deliver(OutboxLetter letter) {
+    while (true) {
+      try {
+        Sent sent =
+            letter.text == null
+                ? client.writer().change(letter.chat, letter.content, letter)
+                : deliverText(letter);
+        ChatReader.tryToFetch(() -> store.remove(letter));
+        Hash id = letter.first == null ? null : letter.first.id(model.self);
+        return new Outcome(
+            sent,
+            letter.text == null ? null : client.reader().view().find(letter.chat, id).orElse(null));
+      } catch (OutboxStore.Taken taken) {
+        if (taken.isSent) {
+          return new Outcome(null, null);
+        }
+      } catch (ApiException refusal) {
+        letter.isJoinLost = client.reader().sync.isLostJoin(letter.chat, refusal);
+        throw refusal;
+      }
+    }
+  }
+
+  private Sent deliverText(OutboxLetter letter) {
+    if (letter.first == null) {
+      return client.writer().send(letter.chat, letter.text, letter);
+    }
+    Hash first = letter.first.id(model.self);
+    boolean hasArrived =
+        client.storage().history().has(letter.chat.chat(model.self), first)
+            || await(client.encrypted().plain().isStored(first));
+    if (hasArrived) {
+      ChatReader.tryToFetch(() -> client.reader().find(letter.chat, first));
+      return null;
+    }
+    return client.writer().send(letter.chat, (Content.Text) letter.content, letter.text, letter);
+  }
+
+  private void sent(OutboxLetter letter, Outcome outcome) {
+    Chat chat = model.chats.with(letter.chat);
+    letters.remove(letter);
+    if (outcome.message != null) {
+      chat.arrived(outcome.message.withoutGap());
+      chat.encrypted = !(outcome.message.protection() instanceof Protection.None);
+    } else if (letter.content instanceof Content.Timer timer) {
+      chat.timer = timer.duration();
+    } else if (letter.text == null) {
+      chat.keepChange(letter);
+    }
+    show(letter.chat);
+    model.loader.reload(chat);
+    if (outcome.sent != null && !outcome.sent.excluded().isEmpty() && letter.text != null) {
+      model.listener.excluded(outcome.sent.excluded());
+    }
+    sendNext();
+  }
+
+  private void failed(OutboxLetter letter, Throwable failure) {
+    letter.isSending = false;
+    if (!letters.contains(letter)) {
+      // It was cancelled meanwhile.
       return;
     }
-    sending = true;
-    if (model.connection == Connection.LIVE) {
-      remarkAll("");
-    }
-    if (unconfirmed == null) {
-      send(letters.element());
+    letter.waitsForKey = failure instanceof NoEncryptionException;
+    if (letter.waitsForKey) {
+      wait(letter, "waits until they have a key");
+      model.listener.waitsForKey(model.chats.with(letter.chat));
+    } else if (failure instanceof UnconfirmedException
+        || failure instanceof UnreachableException
+        || failure instanceof ClosedException) {
+      wait(letter, "waits for a connection");
+    } else if (failure instanceof StorageException) {
+      wait(letter, "waits until the storage works again");
+      model.listener.failed(failure);
+    } else if (failure instanceof ApiException && letter.isJoinLost) {
+      wait(letter, "waits until the node knows that you are a member");
+    } else if (ApiException.hasCode(failure, "stale_timestamp")) {
+      wait(letter, "waits until this machine's clock is right");
+    } else if (Retries.isTemporary(failure) || ApiException.hasCode(failure, "moved_on")) {
+      wait(letter, "the node is busy");
     } else {
-      model.use(model.client.encrypted().plain().isStored(unconfirmed), this::resolve, this::wait);
+      drop(letter);
+      tellRefused(letter, failure);
+      sendNext();
     }
   }
 
-  /** Sends a message again if it did not arrive the first time. */
-  private void resolve(boolean isStored) {
-    unconfirmed = null;
-    if (isStored) {
-      withdraw(letters.remove());
-      finishAndSendNext();
+  private void wait(OutboxLetter letter, String remark) {
+    letter.isWaiting = true;
+    remarkLane(letter, remark);
+  }
+
+  private void remarkLane(OutboxLetter first, String remark) {
+    letters.stream()
+        .filter(letter -> letter.lane().equals(first.lane()))
+        .forEach(letter -> letter.remark = remark);
+    show(first.chat);
+  }
+
+  private void drop(OutboxLetter letter) {
+    letters.remove(letter);
+    show(letter.chat);
+    model.use(inOrder(() -> ChatReader.tryToFetch(() -> store.remove(letter))), removed -> {});
+  }
+
+  private void tellRefused(OutboxLetter letter, Throwable failure) {
+    Chat chat = model.chats.with(letter.chat);
+    // The reason may be that the user is no longer in the group.
+    model.rows.update(chat);
+    if (letter.text == null) {
+      model.listener.refusedChange(chat, letter.content, failure);
     } else {
-      send(letters.element());
-    }
-  }
-
-  /** Removes what was shown of a message while it waited. */
-  private void withdraw(Letter letter) {
-    if (letter instanceof Text text) {
-      text.chat.remove(text.entry);
-    } else if (letter instanceof Change it) {
-      it.chat.changes.removePending(it.change, null);
-    }
-  }
-
-  private void send(Letter letter) {
-    ChatWriter writer = model.client.writer();
-    Recipient to = letter.chat().recipient;
-    if (letter instanceof Text text) {
-      text.message.files().forEach(file -> showProgress(text, file));
-      model.use(writer.send(to, text.message), written -> sent(text, written), this::failed);
-    } else if (letter instanceof Change it && it.change.content() instanceof Content.Timer timer) {
-      model.use(
-          writer.setTimer(to, timer.duration()),
-          receipt -> {
-            it.chat.timer = timer.duration();
-            sent(it, null);
-          },
-          this::failed);
-    } else if (letter instanceof Change it) {
-      Content content = it.change.content();
-      model.use(
-          writer.withdraw(to, it.files).compose(done -> writer.change(to, content, it.targets)),
-          sent -> sent(it, writer.posted(sent, content)),
-          this::failed);
+      model.listener.refused(chat, letter.text, failure);
     }
   }
 
   /** Draws again only when the words change. */
-  private void showProgress(Text letter, FileUpload file) {
-    List<FileUpload> all = letter.message.files();
+  private void showProgress(OutboxLetter letter, FileUpload file) {
+    List<FileUpload> all = letter.uploads();
     String which = all.size() == 1 ? "" : " " + (all.indexOf(file) + 1) + " of " + all.size();
     AtomicReference<String> shown = new AtomicReference<>("");
     file.onProgress(
@@ -182,106 +289,40 @@ final class Outbox {
           String verb = progress.stage() == FileProgress.Stage.SENDING ? "sending" : "encrypting";
           String remark = verb + which + ": " + progress.percent() + " %";
           if (!remark.equals(shown.getAndSet(remark))) {
-            model.execute(() -> remark(letter, remark));
+            model.execute(() -> showProgress(letter, remark));
           }
         });
   }
 
-  private void remark(Text letter, String remark) {
-    if (letters.peek() == letter) {
-      letter.chat.remark(letter.entry, remark);
+  private void showProgress(OutboxLetter letter, String remark) {
+    if (letter.isSending && letters.contains(letter)) {
+      letter.remark = remark;
+      show(letter.chat);
     }
   }
 
   /** See {@link ChatModel#cancel}. */
   boolean cancel(Chat chat) {
-    parked.stream().filter(letter -> letter.chat() == chat).forEach(this::withdraw);
-    boolean found = parked.removeIf(letter -> letter.chat() == chat);
-    for (Letter letter : List.copyOf(letters)) {
-      if (letter instanceof Text text && text.chat == chat && !text.message.files().isEmpty()) {
-        found = true;
-        text.message.files().forEach(model.client.files()::cancel);
-        // One that is on its way leaves the queue when it fails.
-        if (letters.peek() != letter || !sending && unconfirmed == null) {
-          letters.removeIf(other -> other == letter);
-          withdraw(letter);
-        }
+    List<OutboxLetter> own =
+        letters.stream().filter(letter -> letter.chat.equals(chat.recipient)).toList();
+    Set<OutboxLetter.Lane> keyless =
+        own.stream()
+            .filter(letter -> letter.waitsForKey)
+            .map(OutboxLetter::lane)
+            .collect(Collectors.toSet());
+    List<OutboxLetter> cancelled =
+        own.stream()
+            .filter(letter -> !letter.uploads().isEmpty() || keyless.contains(letter.lane()))
+            .toList();
+    for (OutboxLetter letter : cancelled) {
+      letter.uploads().forEach(client.files()::cancel);
+      // An upload that is on its way leaves the queue when it fails. A text that may be stored
+      // stays.
+      if (letter.first == null && !(letter.isSending && !letter.uploads().isEmpty())) {
+        drop(letter);
       }
     }
-    return found;
-  }
-
-  private void sent(Change letter, Posted stored) {
-    letters.remove();
-    letter.chat.changes.removePending(letter.change, stored);
-    finishAndSendNext();
-  }
-
-  private void sent(Text letter, ChatWriter.Written written) {
-    letters.remove();
-    Chat chat = letter.chat;
-    Sent sent = written.sent();
-    Posted stored = model.client.writer().posted(sent, written.content());
-    model.client.reader().ledger(chat.recipient).addText(stored);
-    chat.encrypted = sent.isEncrypted();
-    chat.remove(letter.entry);
-    chat.arrived(Entry.stored(chat.changes.stateOf(stored), null, !sent.isEncrypted()));
-    if (written.content().replyTo() != null) {
-      chat.changes.apply(List.of(written.content().replyTo()));
-    }
-    if (!sent.excluded().isEmpty()) {
-      model.listener.excluded(sent.excluded());
-    }
-    finishAndSendNext();
-  }
-
-  private void finishAndSendNext() {
-    sending = false;
     sendNext();
-  }
-
-  private void failed(Throwable failure) {
-    boolean isBusy = failure instanceof ApiException refusal && BUSY.contains(refusal.code());
-    if (failure instanceof UnconfirmedException lost) {
-      unconfirmed = lost.id();
-    }
-    if (isBusy
-        || failure instanceof UnconfirmedException
-        || failure instanceof UnreachableException) {
-      wait(failure);
-    } else if (failure instanceof NoEncryptionException) {
-      park(letters.remove());
-      finishAndSendNext();
-    } else {
-      Letter letter = letters.remove();
-      withdraw(letter);
-      if (letter instanceof Text text) {
-        model.listener.refused(text.chat, text.message, failure);
-      } else if (letter instanceof Change it) {
-        model.listener.refusedChange(it.chat, it.change.content(), failure);
-      }
-      finishAndSendNext();
-    }
-  }
-
-  private void park(Letter letter) {
-    parked.add(letter);
-    if (letter instanceof Text text) {
-      text.chat.remark(text.entry, "waits until they have a key");
-    }
-    model.listener.waitsForKey(letter.chat());
-  }
-
-  private void wait(Throwable failure) {
-    sending = false;
-    remarkAll(failure instanceof ApiException ? "the node is busy" : "waits for a connection");
-  }
-
-  private void remarkAll(String reason) {
-    for (Letter letter : letters) {
-      if (letter instanceof Text text) {
-        text.chat.remark(text.entry, reason);
-      }
-    }
+    return !cancelled.isEmpty();
   }
 }

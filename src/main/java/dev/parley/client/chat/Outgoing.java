@@ -1,10 +1,10 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
@@ -12,6 +12,8 @@ import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A text to send, with its options.
@@ -23,9 +25,10 @@ import java.util.stream.Stream;
  * @param isEncrypted false if every node may read it
  */
 @Stable
+@NullMarked
 public record Outgoing(
     String text,
-    Hash replyTo,
+    @Nullable Hash replyTo,
     List<FileUpload> files,
     Markup markup,
     boolean forwarded,
@@ -36,7 +39,8 @@ public record Outgoing(
     files = List.copyOf(files);
   }
 
-  public Outgoing(String text, Hash replyTo, List<FileUpload> files, WriteConcern concern) {
+  public Outgoing(
+      String text, @Nullable Hash replyTo, List<FileUpload> files, WriteConcern concern) {
     this(text, replyTo, files, Markup.NONE, false, concern, true);
   }
 
@@ -49,11 +53,9 @@ public record Outgoing(
    * A text of another chat. Its mentions become plain names: they name people of that chat, and the
    * words that they cover were never shown to the user.
    *
-   * @param files copies of its files
    * @param name of a mentioned user; empty if the address must stand for it
    */
-  static Outgoing forwarding(
-      Content.Text text, List<FileUpload> files, Function<Address, String> name) {
+  static Outgoing forwarding(Content.Text text, Function<Address, String> name) {
     Function<Mention, String> label =
         one -> {
           String words = one.isAll() ? "all" : name.apply(one.user());
@@ -62,14 +64,14 @@ public record Outgoing(
     return new Outgoing(
         Markdown.withLabels(text.text(), text.markup(), label),
         null,
-        files,
+        List.of(),
         new Markup(text.markup().markdown(), List.of()),
         true,
         WriteConcern.COMMITTED,
         true);
   }
 
-  public Outgoing withReplyTo(Hash id) {
+  public Outgoing withReplyTo(@Nullable Hash id) {
     return new Outgoing(text, id, files, markup, forwarded, concern, isEncrypted);
   }
 

@@ -1,9 +1,8 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
@@ -11,6 +10,8 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message that a reply answers. A reply carries only its id: the author and the text are from
@@ -24,8 +25,13 @@ import java.util.List;
  * @param disappearsAt when the message disappears, and its quote with it; null for never
  */
 @Stable
+@NullMarked
 public record Quote(
-    Hash id, Address author, String text, List<Mention> mentions, Instant disappearsAt) {
+    Hash id,
+    @Nullable Address author,
+    String text,
+    List<Mention> mentions,
+    @Nullable Instant disappearsAt) {
 
   private static final int CHARACTERS = 140;
 
@@ -34,21 +40,12 @@ public record Quote(
     mentions = within(text, mentions);
   }
 
-  public Quote(Hash id, Address author, String text, Instant disappearsAt) {
+  public Quote(Hash id, @Nullable Address author, String text, @Nullable Instant disappearsAt) {
     this(id, author, text, List.of(), disappearsAt);
   }
 
-  public Quote(Hash id, Address author, String text) {
+  public Quote(Hash id, @Nullable Address author, String text) {
     this(id, author, text, null);
-  }
-
-  /** As much of a text as a quote needs. Which of its mentions count is decided later. */
-  static Content.Text beginning(Content.Text whole) {
-    Content.Text plain = Markdown.withoutMarkers(whole);
-    String text = shorten(plain.text());
-    return plain
-        .withText(text)
-        .withMarkup(new Markup(false, within(text, plain.markup().mentions())));
   }
 
   /** A mention that is cut stays one, so that none of the words under it are shown. */
@@ -75,7 +72,7 @@ public record Quote(
         message.author(),
         plain.summary(),
         plain.markup().mentions(),
-        MessageState.timeOrNull(view.disappearsAt()));
+        ChatMessage.timeOrNull(view.disappearsAt()));
   }
 
   static Quote unknown(Hash id) {

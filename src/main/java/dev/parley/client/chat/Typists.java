@@ -65,7 +65,7 @@ public final class Typists {
   }
 
   void arrived(ChatMessage message) {
-    long ts = message.read().record().signed().originTs();
+    long ts = message.posted().ts();
     sent.merge(message.author(), ts, Math::max);
     typing.computeIfPresent(message.author(), (author, signal) -> signal.ts() > ts ? signal : null);
   }

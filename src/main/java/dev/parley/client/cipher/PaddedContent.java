@@ -2,7 +2,7 @@ package dev.parley.client.cipher;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
-import dev.parley.client.Draft;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 

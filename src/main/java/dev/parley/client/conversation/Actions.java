@@ -1,6 +1,6 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 
 /** What the reader can do with a message, so that other readers accept it. */
 public record Actions(boolean react, boolean edit, boolean delete, boolean forward) {

@@ -1,5 +1,6 @@
 package dev.parley.client.conversation;
 
+import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import java.util.function.Predicate;
@@ -13,6 +14,16 @@ import java.util.function.Predicate;
  * @param blocked whether the reader has blocked a user
  */
 public record ChatFacts(Address self, Address peer, GroupState group, Predicate<Address> blocked) {
+
+  /**
+   * @param group null in a dialog, and if it is unknown
+   */
+  public static ChatFacts of(
+      Address self, Recipient chat, GroupState group, Predicate<Address> blocked) {
+    return chat instanceof Recipient.Peer peer
+        ? ofDialog(self, peer.address(), blocked)
+        : ofGroup(self, group, blocked);
+  }
 
   public static ChatFacts ofDialog(Address self, Address peer, Predicate<Address> blocked) {
     return new ChatFacts(self, peer, null, blocked);
@@ -37,19 +48,19 @@ public record ChatFacts(Address self, Address peer, GroupState group, Predicate<
     return group == null ? isInDialog(user) : group.membership(user).isMember();
   }
 
-  boolean wasMember(Address user, long hlc) {
+  public boolean wasMember(Address user, long hlc) {
     return group == null ? isInDialog(user) : group.membership(user).roleAt(hlc) != null;
   }
 
   /** Whether a user may write now, or might at a stamp. */
-  boolean mayWrite(Address user, long hlc) {
+  public boolean mayWrite(Address user, long hlc) {
     return group == null
         ? peer == null || isInDialog(user)
         : group.membership(user).hasOrHad(group.group()::mayWrite, hlc);
   }
 
   /** The same for reactions, which the readers of a channel may send too. */
-  boolean mayRespond(Address user, long hlc) {
+  public boolean mayRespond(Address user, long hlc) {
     return group == null
         ? mayWrite(user, hlc)
         : group.membership(user).hasOrHad(group.group()::maySend, hlc);

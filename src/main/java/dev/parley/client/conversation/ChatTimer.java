@@ -1,6 +1,6 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

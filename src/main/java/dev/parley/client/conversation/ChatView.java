@@ -1,6 +1,6 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import java.util.Collection;

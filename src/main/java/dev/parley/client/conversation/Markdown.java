@@ -1,8 +1,8 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -88,18 +88,6 @@ public final class Markdown {
       from = mention.end();
     }
     return result.append(text, from, text.length()).toString();
-  }
-
-  /** The {@link Content#summary} without markers, and with the address in each mention. */
-  public static String summary(Content content) {
-    return content instanceof Content.Text text && !text.text().isEmpty()
-        ? withAddresses(text).text()
-        : content.summary();
-  }
-
-  /** The same text without markers. Its mentions cover the same words, at their new places. */
-  public static Content.Text withoutMarkers(Content.Text content) {
-    return flatten(content, Run::text);
   }
 
   /** The same text without markers, and with the beginning of the address in each mention. */

@@ -1,6 +1,6 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Mention;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown.Block;
 import dev.parley.client.conversation.Markdown.Kind;
 import dev.parley.client.conversation.Markdown.Run;

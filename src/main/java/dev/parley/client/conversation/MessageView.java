@@ -1,8 +1,8 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
@@ -112,6 +112,11 @@ public record MessageView(
                         && delete.mayChange(text)
                         && facts.isAdminSince(delete.author(), delete.hlc()))
         .toList();
+  }
+
+  /** Whether a delete counts for a text, also if that is erased by now. */
+  public static boolean deletes(Posted delete, Posted text, ChatFacts facts) {
+    return !deletes(text.id(), text, List.of(delete), facts).isEmpty();
   }
 
   private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {

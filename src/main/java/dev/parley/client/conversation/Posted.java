@@ -1,6 +1,6 @@
 package dev.parley.client.conversation;
 
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
@@ -116,6 +116,29 @@ public record Posted(
   public boolean hasDisappeared(long now) {
     long at = disappearsAt();
     return isText && (erased != null && erased.hasDisappeared() || at != 0 && at <= now);
+  }
+
+  /** The same text under the id and at the place of another attempt; see {@link Repeats}. */
+  public Posted movedTo(Hash otherId, long otherHlc) {
+    return new Posted(
+        otherId,
+        author,
+        ts,
+        otherHlc,
+        isText,
+        isEncrypted,
+        content,
+        receivedAt,
+        erased,
+        isShared,
+        directive);
+  }
+
+  /** The same change for another attempt of its target. */
+  public Posted aimedAt(Hash target) {
+    Content aimed = content.withTarget(target);
+    return new Posted(
+        id, author, ts, hlc, isText, isEncrypted, aimed, receivedAt, erased, isShared, directive);
   }
 
   /** The same message without its content. */

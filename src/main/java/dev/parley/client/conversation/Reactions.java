@@ -2,7 +2,7 @@ package dev.parley.client.conversation;
 
 import dev.parley.base.Emoji;
 import dev.parley.base.Stable;
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The reactions to one text.
@@ -20,6 +21,7 @@ import java.util.function.BinaryOperator;
  * @param reactors who reacts with what, oldest first
  */
 @Stable
+@NullMarked
 public record Reactions(List<Count> counts, List<Reactor> reactors) {
 
   /** How many different emoji are shown. */

@@ -1,9 +1,7 @@
 package dev.parley.client.devices;
 
-import dev.parley.base.Internal;
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Address;
@@ -18,7 +16,6 @@ import java.util.function.Consumer;
  * This device's copy of the map that a user's devices share. Thread-safe, and several processes may
  * use its store at the same time. The methods block; do not call them on event loops.
  */
-@Stable
 public final class DeviceMap {
 
   private final DeviceStore store;
@@ -40,7 +37,6 @@ public final class DeviceMap {
   }
 
   /** All entries, also removals and those of unknown kinds. */
-  @Internal
   public List<MapEntry> entries() {
     return read().state.rows.values().stream().map(MapState.Row::entry).toList();
   }
@@ -49,7 +45,6 @@ public final class DeviceMap {
    * Merges entries from an archive or an earlier account, without their list of devices. Those that
    * win hold at once, and are sent to the other devices later.
    */
-  @Internal
   public void merge(Collection<MapEntry> entries, long nowMs) {
     change(
         state ->
@@ -59,7 +54,6 @@ public final class DeviceMap {
   }
 
   /** Notes an address that the user had before a lock-out. */
-  @Internal
   public void addFormerKey(Address old, long nowMs) {
     if (!read().formerKeys().contains(old)) {
       change(state -> state.set(EntryKind.FORMER_KEY, old, EntryKind.YES, nowMs));
@@ -67,11 +61,9 @@ public final class DeviceMap {
   }
 
   /** A chat that a device has found accepted; see {@link SharedSettings#isAccepted}. */
-  @Internal
   public record Accepted(Recipient chat, long joined, long activityMs) {}
 
   /** Notes chats that the user has accepted. */
-  @Internal
   public void addAccepted(Collection<Accepted> chats, long nowMs) {
     SharedSettings known = read();
     addFound(
@@ -89,7 +81,6 @@ public final class DeviceMap {
   }
 
   /** Notes the message that has set the timer of a dialog, since nodes will drop it. */
-  @Internal
   public void addTimer(Address peer, Posted message, long nowMs) {
     long seconds = ((Content.Timer) message.content()).duration().toSeconds();
     ByteBuffer value = ByteBuffer.allocate(EntryKind.TIMER_BYTES);
@@ -101,7 +92,6 @@ public final class DeviceMap {
   }
 
   /** Notes that a deleted chat has returned to the list. */
-  @Internal
   public void addReturn(Recipient chat, SharedSettings seen, long nowMs) {
     MapState.Row row = seen.state.row(EntryKind.DELETED, SharedSettings.key(chat));
     Deletion deleted = Deletion.of(row.effect());
@@ -123,7 +113,6 @@ public final class DeviceMap {
   }
 
   /** Notes that the user has accepted a new key. It gets the nickname, mute and pin of the old. */
-  @Internal
   public void addNewKey(Address old, Address next, long nowMs) {
     change(
         state -> {
@@ -135,12 +124,6 @@ public final class DeviceMap {
             }
           }
         });
-  }
-
-  /** Copies what other settings say was deleted of a chat. */
-  @Internal
-  public void copyDeletion(Recipient chat, SharedSettings from) {
-    change(state -> state.put(from.state.row(EntryKind.DELETED, SharedSettings.key(chat))));
   }
 
   void change(Consumer<MapState> change) {

@@ -1,11 +1,12 @@
 package dev.parley.client.devices;
 
-import dev.parley.base.Internal;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.MissingKeysException;
@@ -28,13 +29,13 @@ import java.util.function.Supplier;
  * fails only if it could not be stored. What is {@link SharedSettings#hasUnsent unsent} goes with
  * the next {@link #sync}. A chat client that listens to events syncs by itself.
  */
-@Stable
 public final class DevicesClient {
 
   /** The shortest time between two runs in the background. */
   private static final long PAUSE_MS = 5_000;
 
   private final ParleyClient client;
+  private final Procedures procedures;
   private final DeviceMap map;
   private final MapExchange exchange;
   private final Supplier<Future<?>> apply;
@@ -42,11 +43,11 @@ public final class DevicesClient {
   private volatile long lastRunMs;
 
   /**
-   * @param apply is called whenever the map may have changed
+   * @param apply is called whenever the map may have changed. A procedure waits for it.
    */
-  @Internal
   public DevicesClient(EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply) {
     this.client = client.plain();
+    this.procedures = this.client.procedures();
     this.map = map;
     this.exchange = new MapExchange(client, map);
     this.apply = apply;
@@ -54,7 +55,7 @@ public final class DevicesClient {
 
   /** The settings as this device knows them. It asks no node. */
   public Future<SharedSettings> settings() {
-    return client.compute(map::read);
+    return procedures.call(map::read);
   }
 
   /**
@@ -64,42 +65,44 @@ public final class DevicesClient {
    * @return fails with {@link MissingKeysException} if this device lacks the user's keys
    */
   public Future<Void> sync() {
+    return procedures.run(this::readAndSend);
+  }
 
+  private void readAndSend() {
     running.incrementAndGet();
-    return exchange
-        .read()
-        .compose(read -> apply.get())
-        .compose(applied -> exchange.send())
-        .andThen(
-            done -> {
-              lastRunMs = nowMs();
-              running.decrementAndGet();
-            });
+    try {
+      exchange.read();
+      await(apply.get());
+      exchange.send();
+    } finally {
+      lastRunMs = nowMs();
+      running.decrementAndGet();
+    }
   }
 
   /** Syncs if something is unsent, or the last check was hours ago. It never fails. */
-  @Internal
   public Future<Void> syncIfDue() {
-    return client
-        .compute(exchange::isDue)
-        .compose(isDue -> isDue ? sync() : Future.succeededFuture())
-        .otherwiseEmpty();
+    return procedures.run(this::readAndSendIfDue).otherwiseEmpty();
+  }
+
+  private void readAndSendIfDue() {
+    if (exchange.isDue()) {
+      readAndSend();
+    }
   }
 
   /** The same in the background. A running client may call it as often as it likes. */
-  @Internal
   public void tick() {
     if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= PAUSE_MS) {
       lastRunMs = nowMs();
-      syncIfDue();
+      procedures.start(this::readAndSendIfDue);
     }
   }
 
   /** Takes what an event says about the map. Wait for it, so that a block hides the next event. */
-  @Internal
   public Future<Void> note(LiveEvent event) {
     if (event instanceof LiveEvent.NewMessage arrived) {
-      return exchange.take(List.of(arrived.message()));
+      return procedures.run(() -> exchange.take(List.of(arrived.message())));
     } else if (event instanceof LiveEvent.Ready) {
       exchange.askForCheck();
       return sync().otherwiseEmpty();
@@ -108,7 +111,6 @@ public final class DevicesClient {
   }
 
   /** See {@code ChatClient.block}. */
-  @Internal
   public Future<Void> setBlocked(Collection<Address> users, boolean isBlocked) {
     return change(
         state ->
@@ -200,9 +202,8 @@ public final class DevicesClient {
   }
 
   /** Enters this device in the list unless it has a name already. The next sync sends that. */
-  @Internal
   public Future<Void> listThisDevice(String name) {
-    return exchange.change(
+    return store(
         state -> {
           if (state.device.isEmpty()) {
             nameDevice(state, name);
@@ -230,18 +231,23 @@ public final class DevicesClient {
   }
 
   /** Notes that the user has seen this list, so that none of its devices is new any more. */
-  @Internal
   public Future<Void> markNoticed(List<OwnDevice> all) {
     ByteBuffer ids = ByteBuffer.allocate(all.size() * OwnDevice.ID_BYTES);
     all.forEach(device -> ids.put(device.id().view()));
-    return exchange.change(state -> state.noticed = Bytes.of(ids.array()));
+    return store(state -> state.noticed = Bytes.of(ids.array()));
+  }
+
+  private Future<Void> store(Consumer<MapState> change) {
+    return procedures.run(() -> map.change(change));
   }
 
   private Future<Void> change(Consumer<MapState> change) {
-    return exchange
-        .change(change)
-        .compose(stored -> apply.get())
-        .compose(applied -> sync().otherwiseEmpty());
+    return procedures.run(
+        () -> {
+          map.change(change);
+          await(apply.get());
+          await(sync().otherwiseEmpty());
+        });
   }
 
   private static Bytes name(String name) {

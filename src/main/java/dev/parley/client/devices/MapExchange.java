@@ -1,12 +1,16 @@
 package dev.parley.client.devices;
 
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.ReadMessage;
@@ -15,9 +19,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
-import io.vertx.core.Future;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Reads and sends entries in the user's own dialog. Thread-safe. Runs may overlap, also in several
@@ -54,7 +56,7 @@ final class MapExchange {
     this.dialog = new Recipient.Peer(plain.address());
   }
 
-  /** Whether there is something to send, or it is time for a check. It blocks. */
+  /** Whether there is something to send, or it is time for a check. */
   boolean isDue() {
     SharedSettings settings = map.read();
     return settings.hasUnsent() || isCheckDue(settings.state) || isOfOtherSecret(settings.state);
@@ -74,24 +76,20 @@ final class MapExchange {
   }
 
   /** Reads what is new. */
-  Future<Void> read() {
-    return client
-        .keys()
-        .status()
-        .map(MapExchange::requireReady)
-        .compose(ready -> plain.compute(this::stateForPresentSecret))
-        .compose(
-            state ->
-                isCheckDue(state)
-                    ? check(state)
-                    : readFrom(Hlc.physicalMs(state.readTo) - SHORT_OVERLAP_MS).mapEmpty());
+  void read() {
+    requireReady(await(client.keys().status()));
+    MapState state = stateForPresentSecret();
+    if (isCheckDue(state)) {
+      check(state);
+    } else {
+      readFrom(Hlc.physicalMs(state.readTo) - SHORT_OVERLAP_MS);
+    }
   }
 
-  private static KeyStatus requireReady(KeyStatus status) {
+  private static void requireReady(KeyStatus status) {
     if (!(status instanceof KeyStatus.Ready)) {
       throw new MissingKeysException(status);
     }
-    return status;
   }
 
   /** What was sealed with a replaced secret no longer counts, so all is read and sent again. */
@@ -109,22 +107,18 @@ final class MapExchange {
     return map.read().state;
   }
 
-  private Future<Void> check(MapState before) {
+  private void check(MapState before) {
     long startMs = plain.nowMs();
-    return readFrom(Math.min(startMs, before.checkedMs) - LONG_OVERLAP_MS)
-        .compose(
-            newest ->
-                plain.compute(this::oldestSent).compose(oldest -> mustSendAll(oldest, newest > 0)))
-        .compose(
-            all ->
-                change(
-                    state -> {
-                      state.checkedMs = startMs;
-                      mayHaveMissed = false;
-                      if (all) {
-                        state.markAllUnsent();
-                      }
-                    }));
+    long newest = readFrom(Math.min(startMs, before.checkedMs) - LONG_OVERLAP_MS);
+    boolean sendsAll = mustSendAll(oldestSent(), newest > 0);
+    map.change(
+        state -> {
+          state.checkedMs = startMs;
+          mayHaveMissed = false;
+          if (sendsAll) {
+            state.markAllUnsent();
+          }
+        });
   }
 
   private long oldestSent() {
@@ -136,58 +130,43 @@ final class MapExchange {
   }
 
   /** Nodes delete old messages, and an admin may have purged all of the user's. */
-  private Future<Boolean> mustSendAll(long oldestSent, boolean hasSeenMessages) {
+  private boolean mustSendAll(long oldestSent, boolean hasSeenMessages) {
     if (oldestSent == 0) {
-      return Future.succeededFuture(false);
+      return false;
     }
     long halfDays = (plain.nowMs() - oldestSent) / (Hlc.DAY_MS / 2);
-    return plain
-        .status()
-        .map(node -> node.getLong("message_days", Limits.RETENTION.toDays()))
-        .map(days -> days > 0 && halfDays >= days)
-        .compose(
-            isOld ->
-                isOld || hasSeenMessages
-                    ? Future.succeededFuture(isOld)
-                    : plain
-                        .messages(dialog, MessageFilter.latest(1))
-                        .map(page -> page.messages().isEmpty()));
+    long keptDays = await(plain.status()).getLong("message_days", Limits.RETENTION.toDays());
+    if (keptDays > 0 && halfDays >= keptDays) {
+      return true;
+    }
+    return !hasSeenMessages
+        && await(plain.messages(dialog, MessageFilter.latest(1))).messages().isEmpty();
   }
 
   /** Returns the newest stamp that it has seen, or 0. */
-  private Future<Long> readFrom(long fromMs) {
-    return readPages(
-            new MessageFilter(PAGE, null, Math.max(0, fromMs), Long.MAX_VALUE, false), MAX_PAGES)
-        .compose(
-            newest ->
-                plain.compute(
-                    () -> {
-                      if (newest > map.read().state.readTo) {
-                        map.change(
-                            state -> state.readTo = Math.min(newest, Hlc.of(plain.nowMs(), 0)));
-                      }
-                      return newest;
-                    }));
+  private long readFrom(long fromMs) {
+    long newest =
+        readPages(new MessageFilter(PAGE, null, Math.max(0, fromMs), Long.MAX_VALUE, false));
+    if (newest > map.read().state.readTo) {
+      map.change(state -> state.readTo = Math.min(newest, Hlc.of(plain.nowMs(), 0)));
+    }
+    return newest;
   }
 
-  private Future<Long> readPages(MessageFilter filter, int left) {
-    return plain
-        .messages(dialog, filter)
-        .compose(
-            page -> {
-              long newest = page.messages().stream().mapToLong(Message::hlc).max().orElse(0);
-              return take(page.messages())
-                  .compose(
-                      taken ->
-                          page.next() == null || left == 1
-                              ? Future.succeededFuture(newest)
-                              : readPages(filter.next(page.next()), left - 1)
-                                  .map(older -> Math.max(older, newest)));
-            });
+  private long readPages(MessageFilter first) {
+    long newest = 0;
+    MessageFilter filter = first;
+    for (int left = MAX_PAGES; left > 0 && filter != null; left--) {
+      MessagePage page = await(plain.messages(dialog, filter));
+      take(page.messages());
+      newest = page.messages().stream().mapToLong(Message::hlc).reduce(newest, Math::max);
+      filter = page.next() == null ? null : filter.next(page.next());
+    }
+    return newest;
   }
 
   /** Merges the entries of those messages that count. */
-  Future<Void> take(List<Message> records) {
+  void take(List<Message> records) {
     Hash own = dialog.chat(plain.address());
     List<Message> sealed =
         records.stream()
@@ -199,18 +178,14 @@ final class MapExchange {
                         && record.signed().originTs() <= plain.nowMs() + MapEntry.AHEAD_MS)
             .toList();
     if (sealed.isEmpty()) {
-      return Future.succeededFuture();
+      return;
     }
-    return client
-        .open(dialog, sealed)
-        .compose(opened -> plain.compute(() -> withNews(opened)))
-        .compose(
-            news ->
-                news.isEmpty()
-                    ? Future.succeededFuture()
-                    // The secret may have been replaced since the last check, because it was
-                    // stolen.
-                    : client.keys().check().compose(status -> plain.compute(() -> merge(news))));
+    List<ReadMessage> news = withNews(await(client.open(dialog, sealed)));
+    if (!news.isEmpty()) {
+      // The secret may have been replaced since the last check, because it was stolen.
+      await(client.keys().check());
+      merge(news);
+    }
   }
 
   private List<ReadMessage> withNews(List<ReadMessage> opened) {
@@ -220,14 +195,13 @@ final class MapExchange {
         .toList();
   }
 
-  private Void merge(List<ReadMessage> messages) {
+  private void merge(List<ReadMessage> messages) {
     List<ReadMessage> trusted = messages.stream().filter(client::isUnderOwnKey).toList();
     long nowMs = plain.nowMs();
     map.change(
         state ->
             trusted.forEach(
                 read -> entries(read).forEach(entry -> state.merge(entry, ts(read), nowMs))));
-    return null;
   }
 
   private static List<MapEntry> entries(ReadMessage read) {
@@ -239,21 +213,13 @@ final class MapExchange {
   }
 
   /** Sends the entries that no message has had. */
-  Future<Void> send() {
-    return plain
-        .compute(this::unsent)
-        .compose(
-            entries -> {
-              // Nothing may be sealed to a secret that another device has replaced.
-              Future<?> sent =
-                  entries.isEmpty()
-                      ? Future.succeededFuture()
-                      : client.keys().check().map(MapExchange::requireReady);
-              for (List<MapEntry> some : MapEntry.inMessages(entries)) {
-                sent = sent.compose(before -> send(some));
-              }
-              return sent.mapEmpty();
-            });
+  void send() {
+    List<MapEntry> entries = unsent();
+    if (!entries.isEmpty()) {
+      // Nothing may be sealed to a secret that another device has replaced.
+      requireReady(await(client.keys().check()));
+      MapEntry.inMessages(entries).forEach(this::send);
+    }
   }
 
   private List<MapEntry> unsent() {
@@ -292,30 +258,13 @@ final class MapExchange {
             || nowMs - own.entry().time() >= Hlc.DAY_MS);
   }
 
-  private Future<Void> send(List<MapEntry> entries) {
+  private void send(List<MapEntry> entries) {
     Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(entries));
     long latest = entries.stream().mapToLong(MapEntry::time).max().orElseThrow();
-    return client
-        .send(
-            dialog,
-            timer -> draft,
-            new EncryptedClient.Delivery(WriteConcern.COMMITTED, latest, false))
-        .map(sent -> sent.receipt().ts())
-        // If the node has corrected the clock meanwhile, readers ignore the later entries.
-        .compose(
-            ts ->
-                change(
-                    state ->
-                        entries.stream()
-                            .filter(entry -> entry.time() <= ts)
-                            .forEach(entry -> state.merge(entry, ts, ts))));
-  }
-
-  Future<Void> change(Consumer<MapState> change) {
-    return plain.compute(
-        () -> {
-          map.change(change);
-          return null;
-        });
+    Delivery delivery = new Delivery(WriteConcern.COMMITTED, latest, false);
+    long ts = await(client.send(dialog, timer -> draft, delivery)).receipt().ts();
+    // If the node has corrected the clock meanwhile, readers ignore the later entries.
+    List<MapEntry> taken = entries.stream().filter(entry -> entry.time() <= ts).toList();
+    map.change(state -> taken.forEach(entry -> state.merge(entry, ts, ts)));
   }
 }

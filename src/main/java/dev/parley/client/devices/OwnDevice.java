@@ -1,6 +1,5 @@
 package dev.parley.client.devices;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +13,6 @@ import java.time.Instant;
  * @param seen renewed once a day
  * @param isNew whether it was added after this device, and the user has not been told
  */
-@Stable
 public record OwnDevice(
     Bytes id, String name, Instant added, Instant seen, boolean isThis, boolean isNew) {
 

@@ -1,9 +1,7 @@
 package dev.parley.client.devices;
 
-import dev.parley.base.Internal;
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -22,7 +20,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** What a user's devices agree on, as this device knew it at one moment. Immutable. */
-@Stable
 public final class SharedSettings {
 
   /** The end of a mute that does not end. */
@@ -81,7 +78,6 @@ public final class SharedSettings {
   }
 
   /** Orders a list: the pinned chats first, the archived ones last, and all others as equal. */
-  @Internal
   public long rank(Recipient chat, long newestHlc, Instant now) {
     return isArchived(chat, newestHlc, now)
         ? Long.MAX_VALUE
@@ -110,13 +106,11 @@ public final class SharedSettings {
   /**
    * @param joined 0 for a dialog; for a group, the stamp at which the user's membership began
    */
-  @Internal
   public boolean isAccepted(Recipient chat, long joined) {
     return number(EntryKind.ACCEPTED, key(chat)).orElse(-1L) >= joined;
   }
 
   /** Whether the user has deleted a chat after a time, and it has not returned to the list. */
-  @Internal
   public boolean isUnlisted(Recipient chat, long sinceMs) {
     MapState.Row row = state.row(EntryKind.DELETED, key(chat));
     return row != null
@@ -126,13 +120,19 @@ public final class SharedSettings {
   }
 
   /** The stamp up to which the user has deleted all messages of a chat; -1 for none. */
-  @Internal
   public long deletedUpTo(Recipient chat) {
     return number(EntryKind.DELETED, key(chat)).orElse(-1L);
   }
 
+  /** The stamps of the later messages that the user has deleted with a chat. */
+  public List<Long> deletedStamps(Recipient chat) {
+    Bytes value = state.value(EntryKind.DELETED, key(chat));
+    return value.isEmpty()
+        ? List.of()
+        : Deletion.of(value).singles().stream().map(EntryKind::u64).toList();
+  }
+
   /** The chats of which more is deleted than in earlier settings. */
-  @Internal
   public List<Recipient> deletedSince(SharedSettings earlier) {
     List<Recipient> chats = new ArrayList<>();
     for (MapState.Row row : state.rows(EntryKind.DELETED)) {
@@ -149,7 +149,6 @@ public final class SharedSettings {
   }
 
   /** The message that has set the timer of a dialog. The map does not say who wrote it. */
-  @Internal
   public Optional<Posted> timer(Address peer) {
     ByteBuffer in = ByteBuffer.wrap(state.value(EntryKind.TIMER, peer).view());
     if (!in.hasRemaining()) {
@@ -162,13 +161,11 @@ public final class SharedSettings {
   }
 
   /** The accepted new keys, by the old ones. One counts only while the roster names the same. */
-  @Internal
   public Map<Address, Address> newKeys() {
     return people(EntryKind.NEW_KEY, row -> Address.of(row.effect().view()));
   }
 
   /** The addresses that the user had before. One counts only if it is out of the roster. */
-  @Internal
   public Set<Address> formerKeys() {
     return people(EntryKind.FORMER_KEY, Function.identity()).keySet();
   }
@@ -176,7 +173,6 @@ public final class SharedSettings {
   /**
    * Whether the user has deleted a message together with its chat. A null author stands for any.
    */
-  @Internal
   public boolean isDeleted(Recipient chat, long hlc, Address author) {
     Bytes value = state.value(EntryKind.DELETED, key(chat));
     return !value.isEmpty() && Deletion.of(value).covers(hlc, author);

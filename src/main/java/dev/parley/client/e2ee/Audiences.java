@@ -1,18 +1,19 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.Draft.Conditions;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
+import dev.parley.client.content.Draft.Conditions;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import java.util.Collections;
 import java.util.List;
@@ -72,26 +73,22 @@ final class Audiences {
   }
 
   /** The audience, at most a minute old. It asks for the public key of a peer that is not known. */
-  Future<Audience> forReading(Recipient chat) {
-    if (chat instanceof Recipient.Peer peer) {
-      return client
-          .compute(() -> ofDialog(peer.address(), roster.view()))
-          .compose(
-              known ->
-                  known.state() != null
-                      ? Future.succeededFuture(known)
-                      : client
-                          .compute(() -> isKeyless(peer.address()))
-                          .compose(
-                              isKeyless ->
-                                  isKeyless
-                                      ? Future.succeededFuture(known)
-                                      : refreshDialog(peer.address()).otherwise(known)));
+  Audience forReading(Recipient chat) {
+    if (!(chat instanceof Recipient.Peer peer)) {
+      Hash id = chat.chat(client.address());
+      return ofGroup(id, groups.find(id), roster.view());
     }
-    Hash id = chat.chat(client.address());
-    return groups
-        .find(id)
-        .compose(group -> client.compute(() -> ofGroup(id, group, roster.view())));
+    Audience known = ofDialog(peer.address(), roster.view());
+    if (known.state() != null || isKeyless(peer.address())) {
+      return known;
+    }
+    try {
+      refreshDialog(peer.address());
+      return ofDialog(peer.address(), roster.view());
+    } catch (RuntimeException e) {
+      // Messages can be read without the peer's key.
+      return known;
+    }
   }
 
   private boolean isKeyless(Address peer) {
@@ -104,23 +101,18 @@ final class Audiences {
    * Runs an attempt to write, and runs it again with the new audience whenever the node refuses it
    * with {@code moved_on}. While nothing has changed, it makes no request of its own.
    */
-  <T> Future<T> write(Recipient to, Function<Destination, Future<T>> attempt) {
-    return write(to, attempt, 0);
-  }
-
-  private <T> Future<T> write(
-      Recipient to, Function<Destination, Future<T>> attempt, int refusals) {
-    return destination(to)
-        .compose(attempt)
-        .recover(
-            failure ->
-                changed(failure).isEmpty() || refusals == MAX_REFUSALS
-                    ? Future.failedFuture(failure)
-                    : client
-                        .requests()
-                        .pause(refusals < REFUSALS_WITHOUT_PAUSE ? 0 : PAUSE_MS)
-                        .compose(paused -> catchUp(to, changed(failure)))
-                        .compose(current -> write(to, attempt, refusals + 1)));
+  <T> T write(Recipient to, Function<Destination, T> attempt) {
+    for (int refusals = 0; ; refusals++) {
+      try {
+        return attempt.apply(destination(to));
+      } catch (RuntimeException e) {
+        if (changed(e).isEmpty() || refusals == MAX_REFUSALS) {
+          throw e;
+        }
+        await(client.requests().pause(refusals < REFUSALS_WITHOUT_PAUSE ? 0 : PAUSE_MS));
+        catchUp(to, changed(e));
+      }
+    }
   }
 
   /** The conditions that a node has found to be out of date; empty for any other failure. */
@@ -133,79 +125,54 @@ final class Audiences {
         : List.of();
   }
 
-  private Future<?> catchUp(Recipient to, List<Object> changed) {
+  private void catchUp(Recipient to, List<Object> changed) {
     if (changed.contains("ops")) {
       groups.forget(to.chat(client.address()));
     }
     if (changed.contains("roster")) {
       roster.forget();
     }
-    if (!changed.contains("identities")) {
-      return Future.succeededFuture();
+    if (changed.contains("identities")) {
+      await(keys.check());
+      if (to instanceof Recipient.Peer peer) {
+        refreshDialog(peer.address());
+      }
     }
-    return keys.check()
-        .compose(
-            status ->
-                to instanceof Recipient.Peer peer
-                    ? refreshDialog(peer.address())
-                    : Future.succeededFuture());
   }
 
   /** Fails unless this device has the user's secret, and the user and a dialog's peer may read. */
-  Future<Destination> destination(Recipient to) {
-    return keys.status()
-        .compose(status -> client.compute(() -> requireSecret(status)))
-        .compose(secret -> roster.forWriting())
-        .compose(
-            network ->
-                to instanceof Recipient.Peer peer ? dialog(peer, network) : group(to, network));
+  Destination destination(Recipient to) {
+    KeyStatus status = await(keys.status());
+    if (device.state().presentSecret().isEmpty()) {
+      throw new MissingKeysException(status);
+    }
+    Roster network = roster.forWriting();
+    return to instanceof Recipient.Peer peer ? dialog(peer, network) : group(to, network);
   }
 
-  private UserSecret requireSecret(KeyStatus status) {
-    return device.state().presentSecret().orElseThrow(() -> new MissingKeysException(status));
-  }
-
-  private Future<Destination> group(Recipient to, Roster network) {
+  private Destination group(Recipient to, Roster network) {
     Hash chat = to.chat(client.address());
-    return groups
-        .forWriting(chat)
-        .compose(
-            group ->
-                client.compute(
-                    () -> {
-                      Audience audience = ofGroup(chat, group, network);
-                      if (!audience.readers().contains(client.address())) {
-                        throw new Malformed("you are no longer in this group");
-                      }
-                      return new Destination(
-                          to,
-                          audience,
-                          new Conditions(
-                              group.history().cursor(),
-                              network.cursor(),
-                              versions(List.of(client.address())),
-                              null));
-                    }));
+    VerifiedGroup group = groups.forWriting(chat);
+    Audience audience = ofGroup(chat, group, network);
+    if (!audience.readers().contains(client.address())) {
+      throw new Malformed("you are no longer in this group");
+    }
+    Map<Address, Identity.Version> own = versions(List.of(client.address()));
+    return new Destination(
+        to, audience, new Conditions(group.history().cursor(), network.cursor(), own, null));
   }
 
-  private Future<Destination> dialog(Recipient.Peer to, Roster network) {
-    Address peer = to.address();
-    requireNotOut(peer, network.changes());
-    return client
-        .compute(() -> knownDialog(to, network))
-        .compose(
-            known ->
-                known.audience.state() != null
-                    ? Future.succeededFuture(known)
-                    : refreshDialog(peer)
-                        .compose(fresh -> client.compute(() -> knownDialog(to, network))))
-        .map(
-            found -> {
-              if (found.audience.state() == null) {
-                throw new NoEncryptionException(peer);
-              }
-              return found;
-            });
+  private Destination dialog(Recipient.Peer to, Roster network) {
+    requireNotOut(to.address(), network.changes());
+    Destination found = knownDialog(to, network);
+    if (found.audience.state() == null) {
+      refreshDialog(to.address());
+      found = knownDialog(to, network);
+    }
+    if (found.audience.state() == null) {
+      throw new NoEncryptionException(to.address());
+    }
+    return found;
   }
 
   /**
@@ -237,10 +204,8 @@ final class Audiences {
     return versions;
   }
 
-  private Future<Audience> refreshDialog(Address peer) {
-    return contacts
-        .refreshReaders(Ids.dmChat(client.address(), peer), List.of(peer, client.address()))
-        .compose(found -> client.compute(() -> ofDialog(peer, roster.view())));
+  private void refreshDialog(Address peer) {
+    contacts.refreshReaders(Ids.dmChat(client.address(), peer), List.of(peer, client.address()));
   }
 
   private Audience ofDialog(Address peer, Roster network) {

@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;

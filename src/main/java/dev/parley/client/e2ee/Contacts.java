@@ -1,16 +1,17 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
-import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,7 +42,7 @@ final class Contacts {
     this.store = store;
   }
 
-  /** The public keys that the device has of some users of a chat. It asks no node, and blocks. */
+  /** The public keys that the device has of some users of a chat. It asks no node. */
   Map<Address, Bytes> knownKeys(Hash chat, Collection<Address> users) {
     DeviceState state = device.state();
     Map<Address, Bytes> known = announced(state, users, publicKeys);
@@ -71,42 +72,34 @@ final class Contacts {
   }
 
   /** Asks the node for newer identities of all readers of a chat, and stores their public keys. */
-  Future<Map<Address, Bytes>> refreshReaders(Hash chat, Collection<Address> readers) {
-    return refreshKeys(chat, readers).compose(keys -> client.compute(() -> write(chat, keys)));
+  Map<Address, Bytes> refreshReaders(Hash chat, Collection<Address> readers) {
+    Map<Address, Bytes> keys = refreshKeys(chat, readers);
+    write(chat, keys);
+    return keys;
   }
 
   /** The same for some of them, whose keys are not stored. */
-  Future<Map<Address, Bytes>> refreshKeys(Hash chat, Collection<Address> users) {
+  Map<Address, Bytes> refreshKeys(Hash chat, Collection<Address> users) {
     List<Address> others = users.stream().filter(user -> !user.equals(client.address())).toList();
-    return client
-        .compute(
-            () -> {
-              Map<Address, Bytes> known = knownKeys(chat, others);
-              DeviceState state = device.state();
-              return versions(
-                  state,
-                  others.stream()
-                      .filter(user -> known.containsKey(user) || !state.contact(user).hasKey())
-                      .toList());
-            })
-        .compose(versions -> client.identities(others, versions))
-        .compose(
-            found ->
-                client.compute(
-                    () -> {
-                      learn(others, found, Contact::asRecipient);
-                      return knownKeys(chat, users);
-                    }));
+    Map<Address, Bytes> known = knownKeys(chat, others);
+    DeviceState state = device.state();
+    List<Address> complete =
+        others.stream()
+            .filter(user -> known.containsKey(user) || !state.contact(user).hasKey())
+            .toList();
+    learn(
+        others, await(client.identities(others, versions(state, complete))), Contact::asRecipient);
+    return knownKeys(chat, users);
   }
 
-  /** Notes that HPKE refuses the public keys of these users. It blocks. */
+  /** Notes that HPKE refuses the public keys of these users. */
   void markKeyless(Collection<Address> users) {
     if (!users.isEmpty()) {
       device.update(state -> state.withContacts(users, (user, known) -> known.withoutKey()));
     }
   }
 
-  /** Those who had no public key when the device last asked. It blocks. */
+  /** Those who had no public key when the device last asked. */
   List<Address> keyless(Collection<Address> users) {
     DeviceState state = device.state();
     return users.stream()
@@ -127,7 +120,7 @@ final class Contacts {
     }
   }
 
-  private Map<Address, Bytes> write(Hash chat, Map<Address, Bytes> keys) {
+  private void write(Hash chat, Map<Address, Bytes> keys) {
     ByteWriter out = new ByteWriter();
     keys.forEach((user, key) -> out.bytes(user).bytes(key));
     Bytes content = out.toBytes();
@@ -136,7 +129,6 @@ final class Contacts {
     } catch (UncheckedIOException | Malformed e) {
       // The keys are in memory, and a later run fetches them again.
     }
-    return keys;
   }
 
   private DeviceStore storeOf(Hash chat) {
@@ -147,22 +139,24 @@ final class Contacts {
    * The names of the users who have one. Each call makes at most one request, for the names that
    * are missing or older than a week; the next call fetches more.
    */
-  Future<Map<Address, String>> names(Collection<Address> users) {
-    return client
-        .compute(device::state)
-        .compose(
-            state -> {
-              List<Address> old =
-                  users.stream()
-                      .filter(user -> !user.equals(client.address()))
-                      .filter(user -> !state.contact(user).hasFreshName(client.nowMs()))
-                      .distinct()
-                      .sorted(Comparator.comparingLong(user -> state.contact(user).checkedMs()))
-                      .limit(ParleyClient.IDENTITIES_PER_REQUEST)
-                      .toList();
-              return old.isEmpty() ? Future.succeededFuture(state) : fetch(old).otherwise(state);
-            })
-        .map(state -> names(state, users));
+  Map<Address, String> names(Collection<Address> users) {
+    DeviceState state = device.state();
+    List<Address> old =
+        users.stream()
+            .filter(user -> !user.equals(client.address()))
+            .filter(user -> !state.contact(user).hasFreshName(client.nowMs()))
+            .distinct()
+            .sorted(Comparator.comparingLong(user -> state.contact(user).checkedMs()))
+            .limit(ParleyClient.IDENTITIES_PER_REQUEST)
+            .toList();
+    try {
+      if (!old.isEmpty()) {
+        learn(old, await(client.identities(old, versions(state, old))), contact -> contact);
+      }
+    } catch (RuntimeException e) {
+      // The old names serve until the next call.
+    }
+    return names(device.state(), users);
   }
 
   private Map<Address, String> names(DeviceState state, Collection<Address> users) {
@@ -176,14 +170,6 @@ final class Contacts {
     return names;
   }
 
-  /** Fetches the identities of these users, even if they are cached. */
-  private Future<DeviceState> fetch(List<Address> users) {
-    return client
-        .compute(() -> versions(device.state(), users))
-        .compose(known -> client.identities(users, known))
-        .compose(found -> client.compute(() -> learn(users, found, contact -> contact)));
-  }
-
   private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
     Map<Address, Identity.Version> known = new TreeMap<>();
     users.forEach(user -> known.put(user, state.contact(user).version()));
@@ -191,7 +177,7 @@ final class Contacts {
     return known;
   }
 
-  private DeviceState learn(
+  private void learn(
       List<Address> asked, Map<Address, Identity> found, UnaryOperator<Contact> change) {
     long nowMs = client.nowMs();
     DeviceState learned =
@@ -212,12 +198,11 @@ final class Contacts {
                 .flatMap(IdentityBlob::key)
                 .filter(learned.contact(user)::announces)
                 .ifPresent(key -> publicKeys.put(user, key)));
-    return learned;
   }
 
   /** Stores an identity from a live event. */
-  Future<DeviceState> learn(Identity identity) {
+  void learn(Identity identity) {
     Address user = identity.author();
-    return client.compute(() -> learn(List.of(user), Map.of(user, identity), contact -> contact));
+    learn(List.of(user), Map.of(user, identity), contact -> contact);
   }
 }

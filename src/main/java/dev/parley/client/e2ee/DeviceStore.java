@@ -1,6 +1,5 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +9,6 @@ import java.util.function.UnaryOperator;
  * Stores the state that a device needs to encrypt and decrypt, including its secrets. The methods
  * may block, and are not called on event loops.
  */
-@Stable
 public interface DeviceStore {
 
   /** The stored content; initially empty. */

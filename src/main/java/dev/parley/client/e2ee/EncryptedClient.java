@@ -1,19 +1,23 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
-import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -34,7 +38,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A client with end-to-end encryption, on top of a {@link ParleyClient}. Thread-safe.
@@ -43,7 +49,6 @@ import java.util.function.Function;
  * for missing keys and answers the key requests of others. Call {@link #settleKeys} before a
  * program ends.
  */
-@Stable
 public final class EncryptedClient {
 
   /**
@@ -58,6 +63,7 @@ public final class EncryptedClient {
   private static final long NEW_SECRET_MS = Duration.ofDays(30).toMillis();
 
   private final ParleyClient client;
+  private final Procedures procedures;
   private final Device device;
   private final OwnKeys keys;
   private final Contacts contacts;
@@ -67,7 +73,6 @@ public final class EncryptedClient {
   private final KeyExchange exchange;
   private final MessageReader reader;
   private final MessageSender sender;
-  private final Previews previews;
 
   private EncryptedClient(
       ParleyClient given,
@@ -76,22 +81,21 @@ public final class EncryptedClient {
       BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
     groups = new VerifiedGroups(given, groupCache, this::added);
     client = groups.client();
+    procedures = client.procedures();
     roster = new VerifiedRoster(client, groups, groupCache);
     device = new Device(store);
     keys = new OwnKeys(client, device);
     contacts = new Contacts(client, device, store);
     audiences = new Audiences(client, device, keys, contacts, groups, roster);
-    exchange =
-        new KeyExchange(
-            client, device, store, keys, contacts, audiences, chat -> isAccepted.apply(this, chat));
+    Predicate<Recipient> accepted = chat -> await(isAccepted.apply(this, chat));
+    exchange = new KeyExchange(client, device, store, keys, contacts, audiences, accepted);
     reader = new MessageReader(client, groups, audiences, exchange);
     sender = new MessageSender(client, device, contacts, audiences, exchange, reader);
-    previews = new Previews(client, groups, reader);
   }
 
   /** Creates a client for one device. */
   public static EncryptedClient of(ParleyClient client, DeviceStore store) {
-    return of(client, store, GroupCache.NONE);
+    return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
 
   /** Creates a client that need not download the ops of its groups again at each start. */
@@ -101,9 +105,8 @@ public final class EncryptedClient {
 
   /**
    * @param isAccepted whether a chat is no message request, so that keys are asked for and given
-   *     there
+   *     there. A procedure waits for its answer.
    */
-  @Internal
   public static EncryptedClient of(
       ParleyClient client,
       DeviceStore store,
@@ -113,24 +116,22 @@ public final class EncryptedClient {
   }
 
   /**
-   * A message that was sent.
-   *
-   * @param isShared whether later members of the group may get its key
-   * @param excluded members who cannot read it yet, because they have no key
-   */
-  public record Sent(
-      Receipt receipt, boolean isEncrypted, boolean isShared, List<Address> excluded) {}
-
-  /**
    * How a message is sent.
    *
    * @param replacedTs the signed time of a message that it replaces, so that it is signed later; 0
    *     for none
    * @param isTargetShared for a reaction, edit or delete: whether the message that it changes is
    *     shared
+   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
+   *     sent.
    */
-  @Internal
-  public record Delivery(WriteConcern concern, long replacedTs, boolean isTargetShared) {}
+  public record Delivery(
+      WriteConcern concern, long replacedTs, boolean isTargetShared, Consumer<Message> onSigned) {
+
+    public Delivery(WriteConcern concern, long replacedTs, boolean isTargetShared) {
+      this(concern, replacedTs, isTargetShared, signed -> {});
+    }
+  }
 
   /**
    * The client for everything that is not encrypted. Change groups with this one: it keeps the
@@ -150,31 +151,26 @@ public final class EncryptedClient {
    * positions are the node's claims.
    */
   public Future<MemberPage> members(Hash chat) {
-    return groups
-        .readComplete(chat)
-        .compose(
-            group ->
-                readPositions(chat, null, group.members().size(), new HashMap<>())
-                    .compose(reads -> client.compute(() -> group.members(reads)))
-                    .map(
-                        all ->
-                            new MemberPage(
-                                chat, group.kind(), group.title(), group.heads(), all, null)));
+    return procedures.call(
+        () -> {
+          VerifiedGroup group = groups.readComplete(chat);
+          List<MemberPage.Member> all = group.members(readPositions(chat, group.members().size()));
+          return new MemberPage(chat, group.kind(), group.title(), group.heads(), all, null);
+        });
   }
 
-  /** Reads the node's list of members, but no more pages than {@code left} members need. */
-  private Future<Map<Address, ReadPosition>> readPositions(
-      Hash chat, String after, int left, Map<Address, ReadPosition> reads) {
-    return client
-        .groups()
-        .members(chat, MEMBERS_PER_PAGE, after)
-        .compose(
-            page -> {
-              page.members().forEach(member -> reads.put(member.address(), member.read()));
-              return page.next() == null || left < 0
-                  ? Future.succeededFuture(reads)
-                  : readPositions(chat, page.next(), left - MEMBERS_PER_PAGE, reads);
-            });
+  /** Reads the node's list of members, but no more pages than so many members need. */
+  private Map<Address, ReadPosition> readPositions(Hash chat, int members) {
+    Map<Address, ReadPosition> reads = new HashMap<>();
+    String after = null;
+    for (int left = members; ; left -= MEMBERS_PER_PAGE) {
+      MemberPage page = await(client.groups().members(chat, MEMBERS_PER_PAGE, after));
+      page.members().forEach(member -> reads.put(member.address(), member.read()));
+      after = page.next();
+      if (after == null || left < 0) {
+        return reads;
+      }
+    }
   }
 
   /**
@@ -193,67 +189,65 @@ public final class EncryptedClient {
    * @param compose gets that timer, or zero in a dialog. It is called for each attempt, and may
    *     block.
    */
-  @Internal
   public Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
-    return sender.send(to, compose, delivery);
+    return procedures.call(() -> sender.send(to, compose, delivery));
   }
 
   /** Sends a message that every node can read, such as one to a client without encryption. */
   public Future<Sent> sendUnencrypted(Recipient to, Draft draft, WriteConcern concern) {
-    return roster
-        .find()
-        .compose(
-            changes -> {
-              if (to instanceof Recipient.Peer peer) {
-                audiences.requireNotOut(peer.address(), changes);
-              }
-              return client.send(to, MessageSender.withEnd(draft, client.nowMs()), concern);
-            })
-        .map(receipt -> new Sent(receipt, false, false, List.of()));
+    return sendUnencrypted(to, draft, concern, signed -> {});
+  }
+
+  /** The same with a {@link Delivery#onSigned}. */
+  public Future<Sent> sendUnencrypted(
+      Recipient to, Draft draft, WriteConcern concern, Consumer<Message> onSigned) {
+    return procedures.call(
+        () -> {
+          KeyChanges changes = roster.find();
+          if (to instanceof Recipient.Peer peer) {
+            audiences.requireNotOut(peer.address(), changes);
+          }
+          Draft content = MessageSender.withEnd(draft, client.nowMs());
+          Receipt receipt =
+              await(client.send(to, content, concern, 0, Draft.Conditions.NONE, onSigned));
+          return new Sent(receipt, false, false, List.of());
+        });
   }
 
   /** Fails if a message is too long to be encrypted, or as {@link #send} would for lack of keys. */
-  @Internal
   public Future<Void> check(Recipient to, Draft draft) {
     int excess = PaddedContent.excess(draft);
     return excess > 0
         ? Future.failedFuture(
             new Malformed(
                 "the text is too long for these files: shorten it by " + excess + " bytes"))
-        : audiences.destination(to).mapEmpty();
+        : procedures.run(() -> audiences.destination(to));
   }
 
   /** Does what {@link ParleyClient#renewGroup} does, with an encrypted message to the old group. */
   public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
-    return client
-        .groups()
-        .renew(chat, without)
-        .compose(
-            made ->
-                send(
-                        new Recipient.Group(chat),
-                        new Content.Moved(made.chat()).toDraft(),
-                        WriteConcern.COMMITTED)
-                    .map(made));
+    return procedures.call(
+        () -> {
+          Receipt made = await(client.groups().renew(chat, without));
+          Draft notice = new Content.Moved(made.chat()).toDraft();
+          await(send(new Recipient.Group(chat), notice, WriteConcern.COMMITTED));
+          return made;
+        });
   }
 
   /** A newcomer asks for the history at once, and whoever adds somebody gives it. */
-  private Future<Void> added(Hash chat, Address user) {
+  private void added(Hash chat, Address user) {
     Recipient group = new Recipient.Group(chat);
-    return audiences
-        .forReading(group)
-        .compose(
-            audience ->
-                !audience.hasHistory()
-                    ? Future.<Boolean>succeededFuture()
-                    : keys.status()
-                        .compose(status -> reader.readNewest(group))
-                        .compose(
-                            read ->
-                                user.equals(client.address())
-                                    ? exchange.requester.settle(group)
-                                    : exchange.giver.give(group, user)))
-        .mapEmpty();
+    if (!audiences.forReading(group).hasHistory()) {
+      return;
+    }
+    await(keys.status());
+    reader.readNewest(group);
+    if (user.equals(client.address())) {
+      exchange.requester.settle(group);
+    } else {
+      exchange.giver.give(group, user);
+    }
   }
 
   /**
@@ -263,42 +257,45 @@ public final class EncryptedClient {
    * @return the chats in which the device now waits for an answer
    */
   public Future<List<Recipient>> settleKeys() {
-    return exchange.giver.answerEverywhere().compose(answered -> exchange.requester.settleAll());
+    return procedures
+        .call(
+            () -> {
+              exchange.giver.answerEverywhere();
+              return exchange.requester.settleAll();
+            })
+        .otherwise(List.of());
   }
 
   /** Whether the user has written in a chat, or the node lists it as accepted. */
-  @Internal
   public Future<Boolean> isAccepted(Recipient chat) {
-    return client
-        .compute(() -> exchange.known(chat).hasWriter(client.address()))
-        .compose(
-            hasWritten -> hasWritten ? Future.succeededFuture(true) : isListedAsAccepted(chat));
+    // The exchange of keys may be waiting for it, so it must not wait for a turn.
+    return procedures.spawn(
+        () -> exchange.known(chat).hasWriter(client.address()) || isListed(chat));
   }
 
   /** Whether the node lists a chat as accepted. */
-  @Internal
   public Future<Boolean> isListedAsAccepted(Recipient chat) {
-    return isListed(chat, null, MAX_PAGES);
+    return procedures.spawn(() -> isListed(chat));
   }
 
-  private Future<Boolean> isListed(Recipient chat, String after, int pages) {
-    return client
-        .conversations(InboxFilter.ACCEPTED, CHATS_PER_PAGE, after)
-        .compose(
-            page -> {
-              boolean found =
-                  page.conversations().stream()
-                      .anyMatch(line -> line.accepted() && line.recipient().equals(chat));
-              return found || page.next() == null || pages == 1
-                  ? Future.succeededFuture(found)
-                  : isListed(chat, page.next(), pages - 1);
-            });
+  private boolean isListed(Recipient chat) {
+    String after = null;
+    for (int pages = 1; ; pages++) {
+      ConversationPage page =
+          await(client.conversations(InboxFilter.ACCEPTED, CHATS_PER_PAGE, after));
+      boolean found =
+          page.conversations().stream()
+              .anyMatch(line -> line.accepted() && line.recipient().equals(chat));
+      after = page.next();
+      if (found || after == null || pages == MAX_PAGES) {
+        return found;
+      }
+    }
   }
 
   /**
    * For each chat in which a missing key has arrived, a number that grows with each further one.
    */
-  @Internal
   public Map<Recipient, Long> keyArrivals() {
     return exchange.missing.lastArrivals();
   }
@@ -307,21 +304,20 @@ public final class EncryptedClient {
    * A number that stays the same for as long as {@link #note} gets every event; 0 while it gets
    * none.
    */
-  @Internal
   public long connection() {
     return exchange.connection();
   }
 
   /** Lists and decrypts messages of a chat. */
   public Future<ReadPage> messages(Recipient with, MessageFilter filter) {
-    return keys.status()
-        .compose(status -> client.messages(with, filter))
-        .compose(page -> roster.find().map(page))
-        .compose(
-            page ->
-                reader
-                    .read(with, page.messages())
-                    .map(opened -> new ReadPage(page, opened.messages(), opened.strangers())));
+    return procedures.call(
+        () -> {
+          await(keys.status());
+          MessagePage page = await(client.messages(with, filter));
+          roster.find();
+          MessageReader.Opened opened = reader.read(with, page.messages());
+          return new ReadPage(page, opened.messages(), opened.strangers());
+        });
   }
 
   /**
@@ -331,52 +327,68 @@ public final class EncryptedClient {
    * the user.
    */
   public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
-    return keys.status()
-        .transform(status -> reader.read(with, messages))
-        .map(MessageReader.Opened::messages);
+    return procedures.call(() -> read(with, messages).messages());
   }
 
   /**
-   * Lists conversations as {@link ParleyClient#conversations} does, with decrypted previews. One
-   * that cannot be decrypted stays as it is: without text, and with control. A group's title is
-   * taken from its signed ops, and it has no preview by an author who may not write in it.
+   * Does what {@link #open} does, but leaves out only addressed records. The further messages are
+   * decrypted if the device has their key, and have no effect on the exchange of keys.
    */
-  public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
-    return keys.status()
-        .compose(status -> client.conversations(only, limit, after))
-        .compose(page -> roster.find().map(page))
-        .compose(
-            page ->
-                previews
-                    .open(page.conversations())
-                    .map(all -> new ConversationPage(all, page.next())));
+  public Future<List<ReadMessage>> openAll(Recipient with, List<Message> messages) {
+    return procedures.call(() -> read(with, messages).all());
+  }
+
+  /** Decrypts a message that this device has just sent. It blocks, but asks no node. */
+  @Internal
+  public ReadMessage openOwn(Message message) {
+    return reader.readOwn(message);
+  }
+
+  private MessageReader.Opened read(Recipient with, List<Message> messages) {
+    await(keys.status().otherwiseEmpty());
+    return reader.read(with, messages);
+  }
+
+  /**
+   * Tells a listener of each chat in which a missing key has arrived.
+   *
+   * @param listener runs in any thread, and must not block
+   */
+  public void onKeys(Consumer<Recipient> listener) {
+    exchange.missing.onArrival(listener);
+  }
+
+  /** How long the node keeps messages; {@link Long#MAX_VALUE} for ever, or if it does not say. */
+  public Future<Long> retentionMs() {
+    return procedures.call(exchange.retention::find);
   }
 
   /**
    * Who is out of the network, and who has a new key. It is cached for a minute, and never fails.
    */
-  @Internal
   public Future<KeyChanges> keyChanges() {
-    return roster.find();
+    return procedures.call(roster::find);
   }
 
   /** The same as the node has it now. It fails unless the node is of the user's private network. */
-  @Internal
   public Future<KeyChanges> readKeyChanges() {
-    return roster.read();
+    return procedures.call(roster::read);
   }
 
   /** The same as this device last saw it. It blocks on the disk. */
-  @Internal
   public KeyChanges knownKeyChanges() {
     return roster.known();
+  }
+
+  /** The id of the roster of this device's network; null for none. It blocks on the disk. */
+  public Hash knownNetwork() {
+    return roster.network();
   }
 
   /**
    * What stands for the user's present secret; empty if this device lacks it. It blocks on the
    * disk.
    */
-  @Internal
   public Bytes presentKey() {
     return device
         .state()
@@ -389,7 +401,6 @@ public final class EncryptedClient {
    * Whether a message was sealed with the key that only the holders of that secret have. It blocks
    * on the disk.
    */
-  @Internal
   public boolean isUnderOwnKey(ReadMessage read) {
     return read.protection() instanceof Protection.Encrypted
         && device
@@ -405,55 +416,72 @@ public final class EncryptedClient {
    * signing key could do the same. It asks no node.
    */
   public Future<Map<Address, Instant>> newSecrets(Recipient chat) {
-    return client.compute(
-        () -> {
-          GroupState group =
-              chat instanceof Recipient.Group it ? groups.knownState(it.chat()) : null;
-          Map<Address, Instant> found = new TreeMap<>();
-          device
-              .state()
-              .contacts()
-              .forEach(
-                  (user, contact) -> {
-                    if (client.nowMs() - contact.newSecretMs() < NEW_SECRET_MS
-                        && (group == null
-                            ? chat.equals(new Recipient.Peer(user))
-                            : group.membership(user).isMember())) {
-                      found.put(user, Instant.ofEpochMilli(contact.newSecretMs()));
-                    }
-                  });
-          return found;
-        });
+    return procedures.call(() -> findNewSecrets(chat));
+  }
+
+  private Map<Address, Instant> findNewSecrets(Recipient chat) {
+    GroupState group = chat instanceof Recipient.Group it ? groups.knownState(it.chat()) : null;
+    Map<Address, Instant> found = new TreeMap<>();
+    for (Map.Entry<Address, Contact> contact : device.state().contacts().entrySet()) {
+      Address user = contact.getKey();
+      long changedMs = contact.getValue().newSecretMs();
+      boolean isInChat =
+          group == null ? chat.equals(new Recipient.Peer(user)) : group.membership(user).isMember();
+      if (isInChat && client.nowMs() - changedMs < NEW_SECRET_MS) {
+        found.put(user, Instant.ofEpochMilli(changedMs));
+      }
+    }
+    return found;
   }
 
   /** The title of a group or channel, from its signed ops. */
   public Future<String> title(Hash chat) {
-    return groups.find(chat).map(VerifiedGroup::title);
+    return procedures.call(() -> groups.find(chat).title());
   }
 
   /** The state of a group or channel, from its signed ops. It is cached for a minute. */
-  @Internal
   public Future<GroupState> groupState(Hash chat) {
-    return groups.find(chat).map(VerifiedGroup::state);
+    return procedures.call(() -> groups.find(chat).state());
+  }
+
+  /** The same after asking the node for new ops. */
+  public Future<GroupState> readGroup(Hash chat) {
+    return procedures.call(() -> groups.read(chat).state());
   }
 
   /** The state of a group as this device last saw it; null if it has not. It blocks on the disk. */
-  @Internal
   public GroupState knownGroupState(Hash chat) {
     return groups.knownState(chat);
   }
 
-  /** The timer of a group, from its signed ops. It asks the node for new ones. */
+  /** The ops of a group that this device has; empty if it has none. It blocks on the disk. */
+  public List<MemberOp> knownGroupOps(Hash chat) {
+    return groups.known(chat).ops();
+  }
+
+  /** Keeps a verified op of a group whose earlier ops the device has. It blocks. */
   @Internal
+  public void keepGroupOp(MemberOp op) {
+    groups.add(List.of(op));
+  }
+
+  /** Where the node's list of these ops ended; empty if none was read. It blocks on the disk. */
+  public String knownOpsCursor(Hash chat) {
+    return groups.known(chat).cursor();
+  }
+
+  /** The timer of a group, from its signed ops. It asks the node for new ones. */
   public Future<Duration> groupTimer(Hash chat) {
-    return groups
-        .read(chat)
-        .compose(group -> client.compute(() -> group.state().timer(group.history().ops())));
+    return procedures.call(
+        () -> {
+          VerifiedGroup group = groups.read(chat);
+          return group.state().timer(group.history().ops());
+        });
   }
 
   /** The signed ops from which {@link #groupState} follows, also those that do not count. */
   public Future<List<MemberOp>> groupOps(Hash chat) {
-    return groups.find(chat).map(group -> group.history().ops());
+    return procedures.call(() -> groups.find(chat).history().ops());
   }
 
   /**
@@ -471,15 +499,15 @@ public final class EncryptedClient {
       roster.forget();
       keys.publishEventually();
     } else if (event instanceof LiveEvent.NewMessage it && it.message().directive().isAddressed()) {
-      return exchange.arrived(it.chat(), it.message());
+      return procedures.run(() -> exchange.arrived(it.chat(), it.message()));
     } else if (event instanceof LiveEvent.NewMessage) {
       // Its author may be the new key of somebody who is blocked.
-      return roster.find().mapEmpty();
+      return procedures.run(roster::find);
     } else if (event instanceof LiveEvent.NewIdentity changed) {
       Identity identity = changed.identity();
       return identity.author().equals(client.address())
           ? keys.check().mapEmpty()
-          : contacts.learn(identity).mapEmpty();
+          : procedures.run(() -> contacts.learn(identity));
     }
     return Future.succeededFuture();
   }
@@ -490,7 +518,7 @@ public final class EncryptedClient {
    * @return fails with {@link Malformed} if it has control or invisible characters
    */
   public Future<Void> setName(String name) {
-    return keys.publishProfile(identity -> identity.withName(name)).mapEmpty();
+    return procedures.run(() -> keys.publishProfile(identity -> identity.withName(name)));
   }
 
   /**
@@ -500,7 +528,7 @@ public final class EncryptedClient {
    * @return fails with {@link Malformed} if it is not
    */
   public Future<Void> setPicture(byte[] file) {
-    return keys.publishProfile(identity -> identity.withPicture(file)).mapEmpty();
+    return procedures.run(() -> keys.publishProfile(identity -> identity.withPicture(file)));
   }
 
   /**
@@ -508,6 +536,6 @@ public final class EncryptedClient {
    * missing at first. A name proves nothing: show a part of the address with it.
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
-    return contacts.names(users);
+    return procedures.call(() -> contacts.names(users));
   }
 }

@@ -1,15 +1,17 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -42,8 +44,8 @@ final class GrantReader {
   private final ParleyClient client;
   private final Device device;
   private final Keyrings keyrings;
-  private final Retention retention;
-  private final Turns turns = new Turns();
+  private final NodeRetention retention;
+  private final Turns turns;
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
   /** How far the grants of a chat were read with one secret. */
@@ -63,66 +65,60 @@ final class GrantReader {
     }
   }
 
-  GrantReader(ParleyClient client, Device device, Keyrings keyrings, Retention retention) {
+  GrantReader(ParleyClient client, Device device, Keyrings keyrings, NodeRetention retention) {
     this.client = client;
     this.device = device;
     this.keyrings = keyrings;
     this.retention = retention;
+    this.turns = new Turns(client.procedures());
   }
 
   /** Returns the chat's keyring, which may still lack some of the keys. */
-  Future<Keyring> find(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
-    Hash chat = audience.chat();
-    return turns.run(
-        chat,
-        () ->
-            client
-                .compute(() -> keyrings.reload(chat))
-                .compose(
-                    ring ->
-                        hasAll(ring, wanted)
-                            ? Future.succeededFuture(ring)
-                            : client
-                                .compute(() -> search(chat).map(this::addNewest))
-                                .compose(
-                                    search ->
-                                        search.isEmpty()
-                                            ? Future.succeededFuture(ring)
-                                            : read(with, audience, search.get(), wanted, pages))));
+  Keyring find(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
+    return turns.run(audience.chat(), () -> read(with, audience, wanted, pages));
+  }
+
+  private Keyring read(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
+    Keyring ring = keyrings.reload(audience.chat());
+    Search search = hasAll(ring, wanted) ? null : search(audience.chat());
+    if (search == null) {
+      return ring;
+    }
+    addNewest(search);
+    for (int left = pages; left > 0 && !hasAll(ring, wanted) && !search.unread.isEmpty(); left--) {
+      ring = store(audience, search, nextPage(with, search));
+    }
+    return withoutExpired(ring);
   }
 
   /** Takes the keys of a grant that has arrived as an event. */
-  Future<Keyring> take(Audience audience, Message grant) {
+  Keyring take(Audience audience, Message grant) {
     Hash chat = audience.chat();
     return turns.run(
         chat,
-        () ->
-            client.compute(
-                () ->
-                    search(chat)
-                        .map(search -> store(audience, search, List.of(grant)))
-                        .orElseGet(() -> keyrings.get(chat))));
+        () -> {
+          Search search = search(chat);
+          return search == null ? keyrings.get(chat) : store(audience, search, List.of(grant));
+        });
   }
 
   private static boolean hasAll(Keyring ring, Collection<Hash> wanted) {
     return wanted.stream().allMatch(ring::has);
   }
 
-  /** Empty if the device has no secret. */
-  private Optional<Search> search(Hash chat) {
+  /** Null if the device has no secret. */
+  private Search search(Hash chat) {
     UserSecret secret = device.state().secret();
+    if (secret == null) {
+      return null;
+    }
     synchronized (searches) {
-      return Optional.ofNullable(secret)
-          .map(
-              any ->
-                  searches.compute(
-                      chat,
-                      (id, old) ->
-                          old != null && old.secret.equals(secret) ? old : new Search(secret)));
+      return searches.compute(
+          chat, (id, old) -> old != null && old.secret.equals(secret) ? old : new Search(secret));
     }
   }
 
-  private Search addNewest(Search search) {
+  private void addNewest(Search search) {
     if (search.unread.isEmpty() && Math.abs(client.nowMs() - search.beganMs) >= AGAIN_MS) {
       search.beganMs = client.nowMs();
       search.newestMs = 0;
@@ -133,57 +129,31 @@ final class GrantReader {
     if (search.unread.size() > MAX_UNREAD_RANGES) {
       search.unread.removeLast();
     }
-    return search;
   }
 
-  private Future<Keyring> read(
-      Recipient with, Audience audience, Search search, Collection<Hash> wanted, int pages) {
+  private List<Message> nextPage(Recipient with, Search search) {
     MessageFilter range = search.unread.element();
-    return client
-        .messages(with, range)
-        .compose(
-            page ->
-                client.compute(
-                    () -> {
-                      search.unread.pop();
-                      if (page.next() != null) {
-                        search.unread.push(
-                            new MessageFilter(
-                                PAGE,
-                                page.next(),
-                                range.fromMs(),
-                                Long.MAX_VALUE,
-                                false,
-                                client.address()));
-                      }
-                      page.messages()
-                          .forEach(
-                              grant ->
-                                  search.newestMs =
-                                      Math.max(search.newestMs, Hlc.physicalMs(grant.hlc())));
-                      return store(audience, search, page.messages());
-                    }))
-        .compose(
-            ring ->
-                hasAll(ring, wanted) || search.unread.isEmpty() || pages == 1
-                    ? withoutExpired(ring)
-                    : read(with, audience, search, wanted, pages - 1));
+    MessagePage page = await(client.messages(with, range));
+    search.unread.pop();
+    if (page.next() != null) {
+      search.unread.push(
+          new MessageFilter(
+              PAGE, page.next(), range.fromMs(), Long.MAX_VALUE, false, client.address()));
+    }
+    for (Message grant : page.messages()) {
+      search.newestMs = Math.max(search.newestMs, Hlc.physicalMs(grant.hlc()));
+    }
+    return page.messages();
   }
 
-  private Future<Keyring> withoutExpired(Keyring ring) {
+  private Keyring withoutExpired(Keyring ring) {
     if (!ring.hasExpired(client.nowMs(), Limits.RETENTION.toMillis())) {
-      return Future.succeededFuture(ring);
+      return ring;
     }
-    return retention
-        .find()
-        .compose(
-            keptMs ->
-                ring.hasExpired(client.nowMs(), keptMs)
-                    ? client.compute(
-                        () ->
-                            keyrings.update(
-                                ring.chat, newest -> newest.removeExpired(client.nowMs(), keptMs)))
-                    : Future.succeededFuture(ring));
+    long keptMs = retention.find();
+    return ring.hasExpired(client.nowMs(), keptMs)
+        ? keyrings.update(ring.chat, newest -> newest.removeExpired(client.nowMs(), keptMs))
+        : ring;
   }
 
   /** Takes keys from any author: a wrong key has another id, and opens nothing. */

@@ -6,13 +6,12 @@ import dev.parley.client.Recipient;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Gets a device the chat keys that it needs, and gives others those that they may have.
@@ -24,7 +23,7 @@ final class KeyExchange {
   private static final long LIVE_MS = Duration.ofMinutes(6).toMillis();
 
   final Keyrings keyrings;
-  final Retention retention;
+  final NodeRetention retention;
   final MissingKeys missing = new MissingKeys();
   final KeyRequester requester;
   final KeyGiver giver;
@@ -51,12 +50,12 @@ final class KeyExchange {
       OwnKeys keys,
       Contacts contacts,
       Audiences audiences,
-      Function<Recipient, Future<Boolean>> isAccepted) {
+      Predicate<Recipient> isAccepted) {
     this.client = client;
     this.device = device;
     this.audiences = audiences;
     this.keyrings = new Keyrings(store);
-    this.retention = new Retention(client);
+    this.retention = new NodeRetention(client);
     this.grants = new GrantReader(client, device, keyrings, retention);
     this.requester =
         new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
@@ -78,25 +77,17 @@ final class KeyExchange {
   }
 
   /** Opens a grant that has just arrived, if keys are missing. Otherwise it waits at the node. */
-  Future<Void> arrived(Recipient chat, Message grant) {
-    return client
-        .compute(() -> missing.isAnyIn(chat) || known(chat).request.stands())
-        .compose(
-            isWanted ->
-                isWanted
-                    ? audiences
-                        .forReading(chat)
-                        .compose(audience -> grants.take(audience, grant))
-                        .onSuccess(ring -> requester.update(chat, ring))
-                        .mapEmpty()
-                    : Future.succeededFuture());
+  void arrived(Recipient chat, Message grant) {
+    if (missing.isAnyIn(chat) || known(chat).request.stands()) {
+      requester.update(chat, grants.take(audiences.forReading(chat), grant));
+    }
   }
 
   boolean isOwnDialog(Recipient chat) {
     return chat instanceof Recipient.Peer peer && peer.address().equals(client.address());
   }
 
-  /** The keys that the device has for a chat. It blocks. */
+  /** The keys that the device has for a chat. */
   Keyring known(Recipient chat) {
     Keyring ring = keyrings.get(chat.chat(client.address()));
     UserSecret secret = isOwnDialog(chat) ? device.state().secret() : null;
@@ -110,47 +101,32 @@ final class KeyExchange {
   }
 
   /** The same after a short search for the grants of those that it lacks. */
-  Future<Keyring> keys(Recipient chat, Audience audience, Set<Hash> ids) {
-    return client
-        .compute(() -> known(chat))
-        .compose(
-            ring ->
-                isOwnDialog(chat) || ids.stream().allMatch(ring::has)
-                    ? Future.succeededFuture(ring)
-                    : grants.find(chat, audience, ids, GrantReader.FEW_PAGES));
+  Keyring keys(Recipient chat, Audience audience, Set<Hash> ids) {
+    Keyring ring = known(chat);
+    return isOwnDialog(chat) || ids.stream().allMatch(ring::has)
+        ? ring
+        : grants.find(chat, audience, ids, GrantReader.FEW_PAGES);
   }
 
   /** Notes who has used which key, which keys are missing, and who asks for some. */
-  Future<?> afterReading(Recipient chat, Audience audience, List<ReadMessage> messages) {
+  void afterReading(Recipient chat, Audience audience, List<ReadMessage> messages) {
     if (isOwnDialog(chat)) {
-      return Future.succeededFuture();
+      return;
     }
     List<Keyring.Use> uses = new ArrayList<>();
+    List<Message> unencrypted = new ArrayList<>();
     for (ReadMessage read : messages) {
       Message record = read.record();
-      SealedControl.of(record)
-          .ifPresent(
-              control -> {
-                if (read.protection() instanceof Protection.Encrypted) {
-                  uses.add(
-                      new Keyring.Use(
-                          control.keyId(), record.author(), Hlc.physicalMs(record.hlc())));
-                } else if (read.lacksKey()) {
-                  missing.add(chat, record, control.keyId());
-                }
-              });
+      Hash keyId = SealedControl.of(record).map(SealedControl::keyId).orElse(null);
+      if (read.protection() instanceof Protection.None) {
+        unencrypted.add(read.message());
+      } else if (read.protection() instanceof Protection.Encrypted) {
+        uses.add(new Keyring.Use(keyId, record.author(), Hlc.physicalMs(record.hlc())));
+      } else if (read.awaitsKey()) {
+        missing.add(chat, record, keyId);
+      }
     }
-    List<Message> unencrypted =
-        messages.stream()
-            .filter(read -> read.protection() instanceof Protection.None)
-            .map(ReadMessage::message)
-            .toList();
-    return client
-        .compute(() -> keyrings.note(audience, uses))
-        .onSuccess(
-            ring -> {
-              requester.update(chat, ring);
-              giver.note(chat, audience, unencrypted, connection() != 0);
-            });
+    requester.update(chat, keyrings.note(audience, uses));
+    giver.note(chat, audience, unencrypted, connection() != 0);
   }
 }

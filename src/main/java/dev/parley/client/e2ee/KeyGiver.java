@@ -1,23 +1,24 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +35,8 @@ final class KeyGiver {
   private final Contacts contacts;
   private final Audiences audiences;
   private final Keyrings keyrings;
-  private final Function<Recipient, Future<Boolean>> isAccepted;
-  private final Turns turns = new Turns();
+  private final Predicate<Recipient> isAccepted;
+  private final Turns turns;
 
   /** The newest request of each user that this run has seen. */
   private final Map<Recipient, Map<Address, Standing>> standing = new BoundedMap<>(MAX_CHATS);
@@ -48,13 +49,14 @@ final class KeyGiver {
       Contacts contacts,
       Audiences audiences,
       Keyrings keyrings,
-      Function<Recipient, Future<Boolean>> isAccepted) {
+      Predicate<Recipient> isAccepted) {
     this.client = client;
     this.device = device;
     this.contacts = contacts;
     this.audiences = audiences;
     this.keyrings = keyrings;
     this.isAccepted = isAccepted;
+    this.turns = new Turns(client.procedures());
   }
 
   /** Whether a grant is another user's, to the asker alone, and later than the request. */
@@ -74,14 +76,14 @@ final class KeyGiver {
   void note(Recipient chat, Audience audience, List<Message> messages, boolean waits) {
     List<Address> askers = remember(chat, messages);
     if (!waits) {
-      answerAll(chat);
+      answerSoon(chat);
       return;
     }
     for (Address asker : askers) {
       client
           .requests()
           .pause(SharedRandom.INSTANCE.nextInt(1 + WAIT_MS_PER_READER * audience.readers().size()))
-          .onSuccess(paused -> answer(chat, asker::equals));
+          .onSuccess(paused -> answerSoon(chat, asker::equals));
     }
   }
 
@@ -113,49 +115,47 @@ final class KeyGiver {
   }
 
   /** Answers in all chats without a wait. It never fails. */
-  Future<?> answerEverywhere() {
+  void answerEverywhere() {
     List<Recipient> chats;
     synchronized (this) {
       chats = List.copyOf(standing.keySet());
     }
-    Future<?> done = turns.idle();
+    turns.awaitIdle();
     for (Recipient chat : chats) {
-      done = done.compose(before -> answerAll(chat));
+      answerSoon(chat);
+      turns.awaitIdle();
     }
-    return done;
   }
 
-  /** The same in one chat. */
-  Future<?> answerAll(Recipient chat) {
-    return answer(chat, asker -> true);
+  /** Answers in one chat, in the background. */
+  void answerSoon(Recipient chat) {
+    answerSoon(chat, asker -> true);
   }
 
-  private Future<?> answer(Recipient chat, Predicate<Address> askers) {
-    if (standingIn(chat, askers).isEmpty()) {
-      return Future.succeededFuture();
+  private void answerSoon(Recipient chat, Predicate<Address> askers) {
+    if (!standingIn(chat, askers).isEmpty()) {
+      turns.start(chat.chat(client.address()), () -> answer(chat, askers)).onFailure(KeyGiver::log);
     }
-    return turns
-        .run(
-            chat.chat(client.address()),
-            () ->
-                audiences
-                    .forReading(chat)
-                    .compose(
-                        audience ->
-                            client.compute(
-                                () ->
-                                    standingIn(chat, askers).stream()
-                                        .filter(one -> canAnswer(one, audience))
-                                        .toList()))
-                    .compose(
-                        open ->
-                            open.isEmpty()
-                                ? Future.<Void>succeededFuture()
-                                : isAccepted
-                                    .apply(chat)
-                                    .compose(
-                                        accepted -> answerEach(chat, accepted ? open : List.of()))))
-        .otherwise(KeyGiver::log);
+  }
+
+  /** A request that fails stands, and keeps no other from its answer. */
+  private void answer(Recipient chat, Predicate<Address> askers) {
+    Audience audience = audiences.forReading(chat);
+    List<Standing> open =
+        standingIn(chat, askers).stream().filter(one -> canAnswer(one, audience)).toList();
+    if (open.isEmpty() || !isAccepted.test(chat)) {
+      return;
+    }
+    for (Standing one : open) {
+      try {
+        answerOne(chat, one);
+      } catch (RuntimeException e) {
+        if (Retries.isTemporary(e)) {
+          throw e;
+        }
+        log(e);
+      }
+    }
   }
 
   private boolean canAnswer(Standing one, Audience audience) {
@@ -169,121 +169,60 @@ final class KeyGiver {
     return ring.toGive(user, device.state().contact(user).newSecretMs(), audience, client.nowMs());
   }
 
-  /** A request that fails stands, and keeps no other from its answer. */
-  private Future<Void> answerEach(Recipient chat, List<Standing> open) {
-    Future<Void> done = Future.succeededFuture();
-    for (Standing one : open) {
-      done =
-          done.compose(
-              before ->
-                  answerOne(chat, one)
-                      .recover(
-                          failure ->
-                              Retries.isTemporary(failure)
-                                  ? Future.failedFuture(failure)
-                                  : Future.succeededFuture(log(failure))));
+  private void answerOne(Recipient chat, Standing one) {
+    if (answersTo(chat, one) >= one.request.answers() || give(chat, one.asker)) {
+      keyrings.update(
+          chat.chat(client.address()), ring -> ring.answered.merge(one.asker, one.hlc, Math::max));
     }
-    return done;
-  }
-
-  private Future<Void> answerOne(Recipient chat, Standing one) {
-    return answersTo(chat, one)
-        .compose(
-            answers ->
-                answers >= one.request.answers()
-                    ? Future.succeededFuture(true)
-                    : give(chat, one.asker))
-        .compose(
-            isDone ->
-                isDone
-                    ? client.compute(
-                        () ->
-                            keyrings.update(
-                                chat.chat(client.address()),
-                                ring -> ring.answered.merge(one.asker, one.hlc, Math::max)))
-                    : Future.succeededFuture())
-        .mapEmpty();
   }
 
   /** How many other readers have answered a request. */
-  private Future<Long> answersTo(Recipient chat, Standing one) {
+  private long answersTo(Recipient chat, Standing one) {
     MessageFilter since =
         MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS).addressedTo(one.asker);
-    return audiences
-        .forReading(chat)
-        .compose(
-            audience ->
-                client
-                    .messages(chat, since)
-                    .map(
-                        page ->
-                            page.messages().stream()
-                                .filter(grant -> isAnswer(grant, one.asker, one.hlc))
-                                .map(Message::author)
-                                .filter(author -> !author.equals(client.address()))
-                                .filter(audience.readers()::contains)
-                                .distinct()
-                                .count()));
+    Audience audience = audiences.forReading(chat);
+    return await(client.messages(chat, since)).messages().stream()
+        .filter(grant -> isAnswer(grant, one.asker, one.hlc))
+        .map(Message::author)
+        .filter(author -> !author.equals(client.address()))
+        .filter(audience.readers()::contains)
+        .distinct()
+        .count();
   }
 
   /** Grants all that a user may get. Returns false if the user has no public key yet. */
-  Future<Boolean> give(Recipient chat, Address user) {
-    return contacts
-        .refreshKeys(chat.chat(client.address()), List.of(user))
-        .compose(
-            publicKeys ->
-                publicKeys.isEmpty()
-                    ? Future.succeededFuture(false)
-                    : audiences.write(chat, to -> grantAll(to, user, publicKeys)).map(true));
+  boolean give(Recipient chat, Address user) {
+    Map<Address, Bytes> publicKey =
+        contacts.refreshKeys(chat.chat(client.address()), List.of(user));
+    if (publicKey.isEmpty()) {
+      return false;
+    }
+    return audiences.write(
+        chat,
+        to -> {
+          Keyring ring = keyrings.reload(to.audience().chat());
+          List<ChatKey> keys = List.copyOf(toGive(ring, user, to.audience()).values());
+          Chunks.of(keys, KeyGrant.MAX_KEYS).forEach(some -> grant(to, user, publicKey, some));
+          return true;
+        });
   }
 
-  private Future<Void> grantAll(
-      Audiences.Destination to, Address user, Map<Address, Bytes> publicKey) {
-    Audience audience = to.audience();
-    return client
-        .compute(
-            () -> List.copyOf(toGive(keyrings.reload(audience.chat()), user, audience).values()))
-        .compose(
-            keys -> {
-              Future<Void> done = Future.succeededFuture();
-              for (List<ChatKey> some : Chunks.of(keys, KeyGrant.MAX_KEYS)) {
-                done = done.compose(before -> grant(to, user, publicKey, some));
-              }
-              return done;
-            });
-  }
-
-  private Future<Void> grant(
+  private void grant(
       Audiences.Destination to, Address user, Map<Address, Bytes> publicKey, List<ChatKey> keys) {
     Hash chat = to.audience().chat();
-    return client
-        .compute(
-            () ->
-                new KeyGrant(to.audience().removals(), keys)
-                    .seal(chat, client.address(), publicKey)
-                    .orElseThrow(
-                        () -> {
-                          contacts.markKeyless(List.of(user));
-                          return new NoEncryptionException(user);
-                        }))
-        .compose(grant -> client.send(to.to(), grant, WriteConcern.ACCEPTED, 0, to.conditions()))
-        .compose(
-            receipt ->
-                client.compute(
-                    () ->
-                        keyrings.update(
-                            chat,
-                            ring ->
-                                ring.gave(
-                                    user,
-                                    keys.stream().map(key -> key.id(chat)).toList(),
-                                    client.nowMs()))))
-        .mapEmpty();
+    Optional<Draft> grant =
+        new KeyGrant(to.audience().removals(), keys).seal(chat, client.address(), publicKey);
+    if (grant.isEmpty()) {
+      contacts.markKeyless(List.of(user));
+      throw new NoEncryptionException(user);
+    }
+    await(client.send(to.to(), grant.get(), WriteConcern.ACCEPTED, to.conditions()));
+    List<Hash> ids = keys.stream().map(key -> key.id(chat)).toList();
+    keyrings.update(chat, ring -> ring.gave(user, ids, client.nowMs()));
   }
 
-  private static Void log(Throwable failure) {
+  private static void log(Throwable failure) {
     LoggerFactory.getLogger(EncryptedClient.class)
         .debug("A key request was not answered: {}", failure.toString());
-    return null;
   }
 }

@@ -1,9 +1,9 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Draft;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;

@@ -1,16 +1,19 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -53,19 +56,22 @@ final class KeyMaker {
     this.keyrings = keyrings;
   }
 
-  Future<StoredKey> make(
-      Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
+  StoredKey make(Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
     Audience audience = to.audience();
-    return contacts
-        .refreshReaders(audience.chat(), audience.readers())
-        .compose(
-            publicKeys ->
-                client
-                    .compute(() -> begin(audience, isShared, keptMs))
-                    .compose(
-                        making ->
-                            grantAll(to, making, publicKeys, concern)
-                                .compose(done -> client.compute(() -> finish(to, making)))));
+    Map<Address, Bytes> publicKeys = contacts.refreshReaders(audience.chat(), audience.readers());
+    Making making = begin(audience, isShared, keptMs);
+    List<Address> left =
+        publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
+    for (List<List<Address>> atOnce :
+        Chunks.of(Chunks.of(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
+      List<Future<Void>> grants = new ArrayList<>();
+      for (List<Address> readers : atOnce) {
+        grants.add(
+            client.procedures().start(() -> grant(to, making, readers, publicKeys, concern)));
+      }
+      await(Future.join(grants));
+    }
+    return finish(to, making);
   }
 
   /** The key is stored before anybody gets it. */
@@ -86,46 +92,17 @@ final class KeyMaker {
     return making;
   }
 
-  private Future<?> grantAll(
-      Audiences.Destination to,
-      Making making,
-      Map<Address, Bytes> publicKeys,
-      WriteConcern concern) {
-    List<Address> left =
-        publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
-    Future<?> done = Future.succeededFuture();
-    for (List<List<Address>> some :
-        Chunks.of(Chunks.of(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
-      done =
-          done.compose(
-              before ->
-                  Future.join(
-                      some.stream()
-                          .map(readers -> grant(to, making, readers, publicKeys, concern))
-                          .toList()));
-    }
-    return done;
-  }
-
-  private Future<?> grant(
+  private void grant(
       Audiences.Destination to,
       Making making,
       List<Address> readers,
       Map<Address, Bytes> publicKeys,
       WriteConcern concern) {
-    return client
-        .compute(() -> seal(to.audience(), making.key, readers, publicKeys))
-        .compose(
-            draft ->
-                draft.isEmpty()
-                    ? Future.succeededFuture()
-                    : client
-                        .send(to.to(), draft.get(), concern, 0, to.conditions())
-                        .map(
-                            receipt -> {
-                              making.lastGrant = receipt.key();
-                              return making.granted.addAll(draft.get().directive().to());
-                            }));
+    Draft draft = seal(to.audience(), making.key, readers, publicKeys).orElse(null);
+    if (draft != null) {
+      making.lastGrant = await(client.send(to.to(), draft, concern, to.conditions())).key();
+      making.granted.addAll(draft.directive().to());
+    }
   }
 
   private Optional<Draft> seal(

@@ -1,8 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.Draft;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Optional;

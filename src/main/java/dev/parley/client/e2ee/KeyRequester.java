@@ -1,18 +1,19 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +31,10 @@ final class KeyRequester {
   private final Audiences audiences;
   private final Keyrings keyrings;
   private final GrantReader grants;
-  private final Retention retention;
+  private final NodeRetention retention;
   private final MissingKeys missing;
-  private final Function<Recipient, Future<Boolean>> isAccepted;
-  private final Turns turns = new Turns();
+  private final Predicate<Recipient> isAccepted;
+  private final Turns turns;
 
   /** The chats that have to be looked at, and since when. */
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
@@ -44,9 +45,9 @@ final class KeyRequester {
       Audiences audiences,
       Keyrings keyrings,
       GrantReader grants,
-      Retention retention,
+      NodeRetention retention,
       MissingKeys missing,
-      Function<Recipient, Future<Boolean>> isAccepted) {
+      Predicate<Recipient> isAccepted) {
     this.client = client;
     this.keys = keys;
     this.audiences = audiences;
@@ -55,13 +56,14 @@ final class KeyRequester {
     this.retention = retention;
     this.missing = missing;
     this.isAccepted = isAccepted;
+    this.turns = new Turns(client.procedures());
   }
 
   /** Call it after messages or grants of a chat were read. */
   void update(Recipient chat, Keyring ring) {
     missing.removeFound(chat, ring);
     if (ring.request.stands() && lacking(chat, ring).isEmpty()) {
-      settle(chat);
+      settleSoon(chat);
     } else if (missing.isAnyIn(chat) || ring.request.stands()) {
       settleAfter(chat, WAIT_MS);
     }
@@ -73,67 +75,54 @@ final class KeyRequester {
     if (!client.isBlocking() && sinceMs == null) {
       client.requests().pause(delayMs).onSuccess(paused -> settleIfDue(chat));
     } else if (client.isBlocking() && sinceMs != null && client.nowMs() - sinceMs >= WAIT_MS) {
-      settle(chat);
+      settleSoon(chat);
     }
   }
 
   private void settleIfDue(Recipient chat) {
     if (due.containsKey(chat)) {
-      settle(chat);
+      settleSoon(chat);
     }
   }
 
+  private void settleSoon(Recipient chat) {
+    due.remove(chat);
+    turns.start(chat.chat(client.address()), () -> settleInTurn(chat));
+  }
+
   /** Does at once what is due in any chat. Returns the chats in which a request stands then. */
-  Future<List<Recipient>> settleAll() {
+  List<Recipient> settleAll() {
     List<Recipient> chats;
     synchronized (due) {
       chats = List.copyOf(due.keySet());
     }
-    List<Recipient> asked = new ArrayList<>();
-    Future<?> done = turns.idle();
-    for (Recipient chat : chats) {
-      done = done.compose(before -> settle(chat)).map(stands -> stands && asked.add(chat));
-    }
-    return done.map(asked);
+    turns.awaitIdle();
+    return chats.stream().filter(this::settle).toList();
   }
 
   /**
    * Reads all grants, and then asks or withdraws. Returns whether a request stands. It never fails.
    */
-  Future<Boolean> settle(Recipient chat) {
+  boolean settle(Recipient chat) {
     due.remove(chat);
-    Hash id = chat.chat(client.address());
-    return turns
-        .run(
-            id,
-            () ->
-                readGrants(chat)
-                    .compose(
-                        ring ->
-                            retention.find().compose(keptMs -> replaceRequest(chat, ring, keptMs))))
-        .otherwise(
-            failure -> {
-              LoggerFactory.getLogger(EncryptedClient.class)
-                  .debug("Missing keys were not asked for: {}", failure.toString());
-              if (Retries.isTemporary(failure)) {
-                settleAfter(chat, RETRY_MS);
-              }
-              return false;
-            });
+    return turns.run(chat.chat(client.address()), () -> settleInTurn(chat));
   }
 
-  private Future<Keyring> readGrants(Recipient chat) {
-    return audiences
-        .forReading(chat)
-        .compose(
-            audience ->
-                client
-                    .compute(() -> keyrings.get(audience.chat()))
-                    .compose(
-                        ring ->
-                            grants.find(
-                                chat, audience, lacking(chat, ring), GrantReader.MANY_PAGES)))
-        .onSuccess(ring -> missing.removeFound(chat, ring));
+  private boolean settleInTurn(Recipient chat) {
+    try {
+      Audience audience = audiences.forReading(chat);
+      List<Hash> wanted = lacking(chat, keyrings.get(audience.chat()));
+      Keyring ring = grants.find(chat, audience, wanted, GrantReader.MANY_PAGES);
+      missing.removeFound(chat, ring);
+      return replaceRequest(chat, ring, retention.find());
+    } catch (RuntimeException e) {
+      LoggerFactory.getLogger(EncryptedClient.class)
+          .debug("Missing keys were not asked for: {}", e.toString());
+      if (Retries.isTemporary(e)) {
+        settleAfter(chat, RETRY_MS);
+      }
+      return false;
+    }
   }
 
   /** What this run has missed, and then what an earlier one has asked for. */
@@ -145,38 +134,25 @@ final class KeyRequester {
         .toList();
   }
 
-  private Future<Boolean> replaceRequest(Recipient chat, Keyring ring, long keptMs) {
+  private boolean replaceRequest(Recipient chat, Keyring ring, long keptMs) {
     boolean hasExpired = client.nowMs() - Hlc.physicalMs(ring.request.hlc()) >= keptMs;
     // The messages of an expired request have expired too.
     List<Hash> ids = hasExpired ? missing.newest(chat) : lacking(chat, ring);
     KeyRequest next = ring.request.next(ids, client.nowMs(), keptMs).orElse(null);
     if (next == null) {
-      return Future.succeededFuture(ring.request.stands());
+      return ring.request.stands();
     }
     long waitMs = ring.request.waitMs(next, client.nowMs());
     if (waitMs > 0) {
       settleAfter(chat, waitMs);
-      return Future.succeededFuture(ring.request.stands());
+      return ring.request.stands();
     }
-    return keys.status()
-        .compose(
-            status ->
-                status instanceof KeyStatus.Ready
-                    ? isAccepted.apply(chat)
-                    : Future.succeededFuture(false))
-        .compose(mayAsk -> mayAsk ? send(chat, next) : Future.succeededFuture(false));
-  }
-
-  private Future<Boolean> send(Recipient chat, KeyRequest request) {
-    return client
-        .send(chat, request.toDraft(), WriteConcern.ACCEPTED)
-        .compose(
-            receipt ->
-                client.compute(
-                    () ->
-                        keyrings.update(
-                            receipt.chat(),
-                            ring -> ring.request = new OwnRequest(request, receipt.hlc(), false))))
-        .map(ring -> ring.request.stands());
+    if (!(await(keys.status()) instanceof KeyStatus.Ready) || !isAccepted.test(chat)) {
+      return false;
+    }
+    Receipt receipt = await(client.send(chat, next.toDraft(), WriteConcern.ACCEPTED));
+    OwnRequest sent = new OwnRequest(next, receipt.hlc(), false);
+    keyrings.update(ring.chat, newest -> newest.request = sent);
+    return sent.stands();
   }
 }

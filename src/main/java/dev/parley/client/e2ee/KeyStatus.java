@@ -1,10 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Stable;
 import java.time.Instant;
 
 /** Whether this device has the user's keys for encrypted messages. */
-@Stable
 public sealed interface KeyStatus {
 
   /**

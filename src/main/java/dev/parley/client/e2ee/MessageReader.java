@@ -1,23 +1,20 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
-import dev.parley.client.Content;
-import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.ConversationPage.Preview;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Membership;
 import dev.parley.protocol.Message;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -31,7 +28,6 @@ final class MessageReader {
   private static final long WAITING_MS = Duration.ofDays(7).toMillis();
 
   private final ParleyClient client;
-
   private final VerifiedGroups groups;
   private final Audiences audiences;
   private final KeyExchange exchange;
@@ -39,7 +35,6 @@ final class MessageReader {
   MessageReader(
       ParleyClient client, VerifiedGroups groups, Audiences audiences, KeyExchange exchange) {
     this.client = client;
-
     this.groups = groups;
     this.audiences = audiences;
     this.exchange = exchange;
@@ -48,33 +43,52 @@ final class MessageReader {
   /**
    * Decrypted messages.
    *
+   * @param all one for each record that is not addressed
+   * @param messages those of them that count, and that were meant for the user
    * @param strangers see {@link ReadPage}
    */
-  record Opened(List<ReadMessage> messages, List<Rejected> strangers) {}
+  record Opened(List<ReadMessage> all, List<ReadMessage> messages, List<Rejected> strangers) {}
 
   /** Reads a chat's newest page for its keys and its key requests. */
-  Future<Opened> readNewest(Recipient with) {
-    return client
-        .messages(with, MessageFilter.latest(NEWEST_PAGE))
-        .compose(page -> read(with, page.messages()));
+  void readNewest(Recipient with) {
+    read(with, await(client.messages(with, MessageFilter.latest(NEWEST_PAGE))).messages());
   }
 
-  Future<Opened> read(Recipient with, List<Message> all) {
+  /** Only the messages that count have an effect on the exchange of keys. */
+  Opened read(Recipient with, List<Message> records) {
     List<Message> messages =
-        all.stream().filter(message -> !message.directive().isAddressed()).toList();
-    return with instanceof Recipient.Group group && !messages.isEmpty()
-        ? groupOf(group.chat(), messages).compose(verified -> read(with, messages, verified))
-        : open(with, messages, null).map(opened -> new Opened(opened, List.of()));
+        records.stream().filter(message -> !message.directive().isAddressed()).toList();
+    VerifiedGroup group =
+        with instanceof Recipient.Group it && !messages.isEmpty()
+            ? groupOf(it.chat(), messages)
+            : null;
+    List<Message> taken = messages.stream().filter(message -> takes(message, group)).toList();
+    boolean involvesKeys =
+        taken.stream().anyMatch(one -> SealedControl.isIn(one) || one.type() == KeyRequest.TYPE);
+    Audience audience = involvesKeys ? audiences.forReading(with) : null;
+    Keyring ring =
+        involvesKeys
+            ? exchange.keys(with, audience, keyIds(taken, group))
+            : exchange.keyrings.get(with.chat(client.address()));
+
+    long joined = group == null ? 0 : group.state().membership(client.address()).since();
+    List<ReadMessage> all = messages.stream().map(message -> open(message, ring, joined)).toList();
+    List<ReadMessage> counting =
+        all.stream()
+            .filter(read -> takes(read.record(), group) && counts(read, group))
+            .filter(read -> !read.lacksKey() || isMeantForUser(read, group, audience))
+            .toList();
+    if (involvesKeys) {
+      exchange.afterReading(with, audience, counting);
+    }
+    List<Rejected> strangers =
+        messages.stream().filter(one -> !takes(one, group)).map(MessageReader::reject).toList();
+    return new Opened(all, counting, strangers);
   }
 
-  private Future<Opened> read(Recipient with, List<Message> messages, VerifiedGroup group) {
-    List<Rejected> strangers =
-        messages.stream()
-            .filter(message -> !group.takes(message))
-            .map(MessageReader::reject)
-            .toList();
-    return open(with, messages.stream().filter(group::takes).toList(), group)
-        .map(opened -> new Opened(opened, strangers));
+  /** Decrypts a message that the user has just sent. It asks no node. */
+  ReadMessage readOwn(Message message) {
+    return open(message, exchange.keyrings.get(message.chat()), 0);
   }
 
   private static Rejected reject(Message message) {
@@ -83,55 +97,30 @@ final class MessageReader {
   }
 
   /** Returns the group from the cache, or reloads it if it does not take a message. */
-  private Future<VerifiedGroup> groupOf(Hash chat, List<Message> messages) {
-    return groups
-        .find(chat)
-        .compose(
-            known ->
-                messages.stream().allMatch(known::takes)
-                    ? Future.succeededFuture(known)
-                    : groups.read(chat));
+  private VerifiedGroup groupOf(Hash chat, List<Message> messages) {
+    VerifiedGroup known = groups.find(chat);
+    return messages.stream().allMatch(known::takes) ? known : groups.read(chat);
   }
 
   /**
    * @param group null in a dialog
    */
-  private Future<List<ReadMessage>> open(
-      Recipient with, List<Message> messages, VerifiedGroup group) {
-    if (messages.stream()
-        .noneMatch(message -> SealedControl.isIn(message) || message.type() == KeyRequest.TYPE)) {
-      return Future.succeededFuture(
-          messages.stream().map(MessageReader::plain).filter(read -> counts(read, group)).toList());
-    }
-    Set<Hash> keyIds =
-        messages.stream()
-            .filter(message -> mayCount(message, group))
-            .flatMap(message -> SealedControl.of(message).stream())
-            .map(SealedControl::keyId)
-            .collect(Collectors.toSet());
-    return audiences
-        .forReading(with)
-        .compose(
-            audience ->
-                exchange
-                    .keys(with, audience, keyIds)
-                    .compose(ring -> client.compute(() -> openAll(messages, group, audience, ring)))
-                    .compose(opened -> exchange.afterReading(with, audience, opened).map(opened)));
+  private static boolean takes(Message message, VerifiedGroup group) {
+    return group == null || group.takes(message);
   }
 
-  private List<ReadMessage> openAll(
-      List<Message> messages, VerifiedGroup group, Audience audience, Keyring ring) {
-    Membership own = group == null ? null : group.state().membership(client.address());
+  private static Set<Hash> keyIds(List<Message> messages, VerifiedGroup group) {
     return messages.stream()
-        .map(message -> open(message, ring, own == null ? 0 : own.since()))
-        .filter(read -> counts(read, group))
-        .filter(
-            read ->
-                own == null
-                    || !read.lacksKey()
-                    || own.roleAt(read.record().hlc()) != null
-                    || read.isShared() && audience.hasHistory())
-        .toList();
+        .filter(message -> mayCount(message, group))
+        .flatMap(message -> SealedControl.of(message).stream())
+        .map(SealedControl::keyId)
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isMeantForUser(ReadMessage read, VerifiedGroup group, Audience audience) {
+    return group == null
+        || group.state().membership(client.address()).roleAt(read.record().hlc()) != null
+        || read.isShared() && audience.hasHistory();
   }
 
   /**
@@ -146,7 +135,7 @@ final class MessageReader {
     return isByWriter(message, group)
         || !message.directive().erases().isEmpty()
         || message.type() == KeyRequest.TYPE
-        || read.content() instanceof Content.Reaction
+        || read.content().type().isResponse()
         || read.lacksKey() && mayCount(message, group);
   }
 
@@ -204,23 +193,5 @@ final class MessageReader {
         content.control(),
         message.directive(),
         message.signed());
-  }
-
-  /**
-   * Decrypts the preview of a conversation's newest message, if the device has its key. It blocks.
-   */
-  Optional<Draft> open(Conversation line) {
-    Preview last = line.last();
-    try {
-      return SealedControl.parse(last.control())
-          .flatMap(
-              control ->
-                  exchange
-                      .known(line.recipient())
-                      .key(control.keyId())
-                      .map(key -> control.open(key, line.chat(), last.author())));
-    } catch (Malformed e) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,20 +1,22 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
+import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +39,7 @@ final class MessageSender {
   private final KeyExchange exchange;
   private final MessageReader reader;
   private final KeyMaker maker;
-  private final Turns turns = new Turns();
+  private final Turns turns;
 
   /** When the newest page of a chat was last read for a message to it. */
   private final Map<Recipient, Long> lookedMs =
@@ -56,16 +58,20 @@ final class MessageSender {
     this.audiences = audiences;
     this.exchange = exchange;
     this.reader = reader;
+    this.turns = new Turns(client.procedures());
     this.maker = new KeyMaker(client, contacts, exchange.keyrings);
   }
 
   /** See {@link EncryptedClient#send(Recipient, Function, Delivery)}. */
-  Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
+  Sent send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
     Sending sending = new Sending(compose, delivery);
-    return audiences
-        .write(to, sending::attempt)
-        .recover(failure -> Future.failedFuture(sending.lost == null ? failure : sending.lost))
-        .onSuccess(sent -> exchange.giver.answerAll(to));
+    try {
+      Sent sent = audiences.write(to, sending::attempt);
+      exchange.giver.answerSoon(to);
+      return sent;
+    } catch (RuntimeException e) {
+      throw sending.lost == null ? e : sending.lost;
+    }
   }
 
   /** Gives a text with a timer the time at which nodes delete it. */
@@ -93,22 +99,12 @@ final class MessageSender {
       this.delivery = delivery;
     }
 
-    Future<Sent> attempt(Audiences.Destination to) {
-      Future<Receipt> posted;
-      if (lost == null) {
-        posted =
-            client
-                .compute(() -> content(to.audience()))
-                .compose(
-                    content ->
-                        keyFor(to, isShared(content, to.audience()), delivery.concern())
-                            .compose(stored -> post(to, content, stored)));
-      } else if (exchange.isOwnDialog(to.to()) || to.audience().fits(key)) {
-        posted = client.sendAgain(lost, to.to(), sealed, delivery.concern(), to.conditions());
-      } else {
-        posted = Future.failedFuture(new Malformed("the readers have changed"));
-      }
-      return posted.compose(receipt -> client.compute(() -> sent(to.audience(), receipt)));
+    Sent attempt(Audiences.Destination to) {
+      Audience audience = to.audience();
+      Receipt receipt = lost == null ? post(to) : postAgain(to);
+      Keyring.Use use = new Keyring.Use(key.id(audience.chat()), client.address(), receipt.ts());
+      exchange.keyrings.note(audience, List.of(use));
+      return new Sent(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
     }
 
     /** A message that is too long fails here, before a key is made for it. */
@@ -131,71 +127,59 @@ final class MessageSender {
           && (type.isChange() ? delivery.isTargetShared() : content.directive().until() == 0);
     }
 
-    private Future<Receipt> post(Audiences.Destination to, Draft content, StoredKey stored) {
-      key = stored.key;
+    private Receipt post(Audiences.Destination to) {
       Hash chat = to.audience().chat();
-      return client
-          .compute(() -> sealed = SealedControl.seal(key, chat, client.address(), content))
-          .compose(
-              draft ->
-                  client.send(
-                      to.to(),
-                      draft,
-                      delivery.concern(),
-                      delivery.replacedTs(),
-                      to.needing(stored.grant)))
-          .recover(
-              failure -> {
-                lost = failure instanceof UnconfirmedException it ? it : null;
-                return lost == null && Audiences.changed(failure).contains("record")
-                    ? client
-                        .compute(() -> retire(chat))
-                        .compose(done -> Future.failedFuture(failure))
-                    : Future.failedFuture(failure);
-              });
+      Draft content = content(to.audience());
+      StoredKey stored = keyFor(to, isShared(content, to.audience()), delivery.concern());
+      key = stored.key;
+      sealed = SealedControl.seal(key, chat, client.address(), content);
+      try {
+        return await(
+            client.send(
+                to.to(),
+                sealed,
+                delivery.concern(),
+                delivery.replacedTs(),
+                to.needing(stored.grant),
+                delivery.onSigned()));
+      } catch (UnconfirmedException e) {
+        lost = e;
+        throw e;
+      } catch (ApiException e) {
+        if (Audiences.changed(e).contains("record")) {
+          retire(chat);
+        }
+        throw e;
+      }
+    }
+
+    private Receipt postAgain(Audiences.Destination to) {
+      if (!exchange.isOwnDialog(to.to()) && !to.audience().fits(key)) {
+        throw new Malformed("the readers have changed");
+      }
+      return await(client.sendAgain(lost, to.to(), sealed, delivery.concern(), to.conditions()));
     }
 
     /** The node has lost the key's grants, so others could not get it. */
-    private Keyring retire(Hash chat) {
-      return exchange.keyrings.update(
+    private void retire(Hash chat) {
+      exchange.keyrings.update(
           chat,
           ring ->
               Optional.ofNullable(ring.keys.get(key.id(chat)))
                   .ifPresent(stored -> stored.grant = null));
     }
-
-    private Sent sent(Audience audience, Receipt receipt) {
-      exchange.keyrings.note(
-          audience,
-          List.of(new Keyring.Use(key.id(audience.chat()), client.address(), receipt.ts())));
-      return new Sent(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
-    }
   }
 
-  private Future<StoredKey> keyFor(
-      Audiences.Destination to, boolean isShared, WriteConcern concern) {
+  private StoredKey keyFor(Audiences.Destination to, boolean isShared, WriteConcern concern) {
+    Hash chat = to.audience().chat();
     if (exchange.isOwnDialog(to.to())) {
-      return client.compute(
-          () ->
-              exchange
-                  .known(to.to())
-                  .keys
-                  .get(device.state().secret().ownChatKey().id(to.audience().chat())));
+      return exchange.known(to.to()).keys.get(device.state().secret().ownChatKey().id(chat));
     }
-    return exchange
-        .retention
-        .find()
-        .compose(
-            keptMs ->
-                client
-                    .compute(() -> usable(exchange.known(to.to()), to.audience(), isShared, keptMs))
-                    .compose(
-                        known ->
-                            known.isPresent() && !mustLook(to.to())
-                                ? Future.succeededFuture(known.get())
-                                : turns.run(
-                                    to.audience().chat(),
-                                    () -> findOrMake(to, isShared, concern, keptMs))));
+    long keptMs = exchange.retention.find();
+    Optional<StoredKey> known = usable(exchange.known(to.to()), to.audience(), isShared, keptMs);
+    return known.isPresent() && !mustLook(to.to())
+        ? known.get()
+        : turns.run(chat, () -> findOrMake(to, isShared, concern, keptMs));
   }
 
   /** Events bring the key requests. Without them, the newest page does. */
@@ -206,25 +190,13 @@ final class MessageSender {
   }
 
   /** Another member may have made a key already, and written with it. */
-  private Future<StoredKey> findOrMake(
+  private StoredKey findOrMake(
       Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
     lookedMs.put(to.to(), client.nowMs());
-    return reader
-        .readNewest(to.to())
-        .compose(
-            read ->
-                client.compute(
-                    () ->
-                        usable(
-                            exchange.keyrings.reload(to.audience().chat()),
-                            to.audience(),
-                            isShared,
-                            keptMs)))
-        .compose(
-            found ->
-                found
-                    .map(Future::succeededFuture)
-                    .orElseGet(() -> maker.make(to, isShared, concern, keptMs)));
+    reader.readNewest(to.to());
+    Keyring ring = exchange.keyrings.reload(to.audience().chat());
+    return usable(ring, to.audience(), isShared, keptMs)
+        .orElseGet(() -> maker.make(to, isShared, concern, keptMs));
   }
 
   private Optional<StoredKey> usable(

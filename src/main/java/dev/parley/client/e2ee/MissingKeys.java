@@ -10,6 +10,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The keys that messages of this run have named, and that the device lacks. Thread-safe. */
@@ -27,6 +29,8 @@ final class MissingKeys {
   /** For each chat, the value of {@link #arrivals} when a missing key last came. */
   private final Map<Recipient, Long> lastArrival = new BoundedMap<>(MAX_CHATS);
 
+  private final List<Consumer<Recipient>> listeners = new CopyOnWriteArrayList<>();
+
   private long arrivals;
 
   private record Need(Hash keyId, long hlc) {}
@@ -43,21 +47,35 @@ final class MissingKeys {
     }
   }
 
-  /** Forgets the keys that a keyring has. */
-  synchronized void removeFound(Recipient chat, Keyring ring) {
+  /** See {@link EncryptedClient#onKeys}. */
+  void onArrival(Consumer<Recipient> listener) {
+    listeners.add(listener);
+  }
+
+  /** Forgets the keys that a keyring has, and tells the listeners if there were any. */
+  void removeFound(Recipient chat, Keyring ring) {
+    if (remove(chat, ring)) {
+      listeners.forEach(listener -> listener.accept(chat));
+    }
+  }
+
+  private synchronized boolean remove(Recipient chat, Keyring ring) {
     Map<Address, List<Need>> byAuthor = byChat.get(chat);
     if (byAuthor == null) {
-      return;
+      return false;
     }
+    boolean hasArrived = false;
     for (List<Need> needs : byAuthor.values()) {
-      if (needs.removeIf(need -> ring.has(need.keyId))) {
-        lastArrival.put(chat, ++arrivals);
-      }
+      hasArrived |= needs.removeIf(need -> ring.has(need.keyId));
+    }
+    if (hasArrived) {
+      lastArrival.put(chat, ++arrivals);
     }
     byAuthor.values().removeIf(List::isEmpty);
     if (byAuthor.isEmpty()) {
       byChat.remove(chat);
     }
+    return hasArrived;
   }
 
   synchronized boolean isAnyIn(Recipient chat) {

@@ -2,9 +2,11 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
 
 /** This device cannot encrypt, because it does not have the user's keys. */
 @Stable
+@NullMarked
 public final class MissingKeysException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -17,6 +19,7 @@ public final class MissingKeysException extends RuntimeException {
     this.status = status;
   }
 
+  @Internal
   public KeyStatus status() {
     return status;
   }
@@ -25,6 +28,7 @@ public final class MissingKeysException extends RuntimeException {
     return status instanceof KeyStatus.Elsewhere elsewhere
         ? "your keys for encrypted messages were made or replaced on another device, at "
             + elsewhere.since()
+            + "; use a new copy of that device's key file, or enter your newest twelve words"
         : "this device has no keys for encrypted messages";
   }
 }

@@ -1,11 +1,12 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Internal;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
 import dev.parley.client.Retries;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
@@ -23,7 +24,6 @@ import java.util.function.UnaryOperator;
  * The user's one secret for encrypted messages, which all of the user's devices hold. Its public
  * key is published in the user's identity.
  */
-@Stable
 public final class OwnKeys {
 
   private static final long FIRST_RETRY_MS = 1_000;
@@ -63,13 +63,12 @@ public final class OwnKeys {
    * The status, cached for at most a day. As long as the first key is not published, it tries that.
    */
   public Future<KeyStatus> status() {
-    return client
-        .compute(device::state)
-        .compose(
-            state ->
-                state.own().isFresh(client.nowMs()) && due(state).isEmpty()
-                    ? Future.succeededFuture(status(state))
-                    : check());
+    return client.procedures().call(this::findStatus);
+  }
+
+  private KeyStatus findStatus() {
+    DeviceState state = device.state();
+    return state.own().isFresh(client.nowMs()) && due(state).isEmpty() ? status(state) : askNode();
   }
 
   /** Asks for the {@link #status} in the background, until a node has answered it. */
@@ -83,28 +82,29 @@ public final class OwnKeys {
     return client
         .requests()
         .pause(pauseMs)
-        .compose(paused -> status())
-        .transform(
-            answer ->
-                (answer.failed()
-                        ? Retries.isTemporary(answer.cause())
-                        : answer.result() instanceof KeyStatus.Unknown)
-                    ? retryStatus(Math.min(2 * pauseMs, LAST_RETRY_MS))
-                    : Future.succeededFuture());
+        .compose(paused -> client.procedures().spawn(this::isAnswered))
+        .compose(
+            isAnswered ->
+                isAnswered
+                    ? Future.succeededFuture()
+                    : retryStatus(Math.min(2 * pauseMs, LAST_RETRY_MS)));
+  }
+
+  private boolean isAnswered() {
+    try {
+      return !(findStatus() instanceof KeyStatus.Unknown);
+    } catch (RuntimeException e) {
+      return !Retries.isTemporary(e);
+    }
   }
 
   /**
    * Asks the node for the user's identity. Publishes the public key if the identity has none, and
-   * again if the node has an older identity; never replaces a key that was made elsewhere.
+   * again if the node has an older identity, or a private node has none; never replaces a key that
+   * was made elsewhere.
    */
   public Future<KeyStatus> check() {
-    return client
-        .identity(client.address())
-        .compose(
-            found ->
-                found.isPresent()
-                    ? check(found.get())
-                    : client.isCatchingUp().compose(this::checkAbsence));
+    return client.procedures().call(this::askNode);
   }
 
   /**
@@ -112,73 +112,58 @@ public final class OwnKeys {
    * last one again, if this device has its key. It is for a user who has just joined a network,
    * where a missing identity is expected and no sign that the node hides one.
    */
-  @Internal
   public Future<KeyStatus> restore() {
-    return check()
-        .compose(
-            status ->
-                status instanceof KeyStatus.Unpublished unpublished && unpublished.seenBefore()
-                    ? client.compute(device::state).compose(this::publishAgain)
-                    : Future.succeededFuture(status));
+    return client.procedures().call(this::askNodeAndRestore);
   }
 
-  private Future<KeyStatus> check(Identity served) {
-    return note(served)
-        .compose(
-            state ->
-                state.own().replaces(served, client.nowMs())
-                    ? publishAgain(state)
-                    : publishIfDue(state));
+  private KeyStatus askNodeAndRestore() {
+    KeyStatus status = askNode();
+    return status instanceof KeyStatus.Unpublished unpublished && unpublished.seenBefore()
+        ? publishAgain(device.state())
+        : status;
   }
 
-  private Future<DeviceState> note(Identity identity) {
+  private KeyStatus askNode() {
+    Optional<Identity> served = await(client.identity(client.address()));
+    if (served.isPresent()) {
+      DeviceState state = note(served.get());
+      boolean isOlder = state.own().replaces(served.get(), client.nowMs());
+      return isOlder ? publishAgain(state) : publishIfDue(state);
+    }
+    if (await(client.isCatchingUp())) {
+      return new KeyStatus.Unknown();
+    }
+    DeviceState state = device.state();
+    if (state.own().keyDigest() == null) {
+      return publishIfDue(state);
+    }
+    // A node may hide a newer key. But a private one loses identities by a purge or a restore.
+    return await(client.node()).isPrivate() ? publishAgain(state) : new KeyStatus.Unpublished(true);
+  }
+
+  private DeviceState note(Identity identity) {
     long nowMs = client.nowMs();
-    return client.compute(
-        () ->
-            device.update(
-                state -> state.withOwn(state.own().learn(identity, nowMs).checked(nowMs))));
+    return device.update(state -> state.withOwn(state.own().learn(identity, nowMs).checked(nowMs)));
   }
 
   /** Learns the user's identity from the node, and publishes nothing. */
-  private Future<DeviceState> fetch() {
-    return client
-        .identity(client.address())
-        .compose(found -> found.isPresent() ? note(found.get()) : client.compute(device::state));
+  private DeviceState fetch() {
+    return await(client.identity(client.address())).map(this::note).orElseGet(device::state);
   }
 
   /** Waits while the node is catching up: it may still get an even newer identity. */
-  private Future<KeyStatus> publishAgain(DeviceState state) {
-    return client
-        .isCatchingUp()
-        .compose(
-            catchingUp ->
-                publishIfPresent(
-                    state,
-                    catchingUp
-                        ? Optional.empty()
-                        : due(state)
-                            .or(() -> state.presentSecret().filter(state.own()::announces))));
-  }
-
-  private Future<KeyStatus> checkAbsence(boolean catchingUp) {
-    if (catchingUp) {
-      return Future.succeededFuture(new KeyStatus.Unknown());
+  private KeyStatus publishAgain(DeviceState state) {
+    if (await(client.isCatchingUp())) {
+      return status(state);
     }
-    return client
-        .compute(device::state)
-        .compose(
-            state ->
-                state.own().keyDigest() == null
-                    ? publishIfDue(state)
-                    : Future.succeededFuture(new KeyStatus.Unpublished(true)));
+    return due(state)
+        .or(() -> state.presentSecret().filter(state.own()::announces))
+        .map(this::announce)
+        .orElseGet(() -> status(state));
   }
 
-  private Future<KeyStatus> publishIfDue(DeviceState state) {
-    return publishIfPresent(state, due(state));
-  }
-
-  private Future<KeyStatus> publishIfPresent(DeviceState state, Optional<UserSecret> secret) {
-    return secret.map(this::announce).orElseGet(() -> Future.succeededFuture(status(state)));
+  private KeyStatus publishIfDue(DeviceState state) {
+    return due(state).map(this::announce).orElseGet(() -> status(state));
   }
 
   /** The secret whose public key should be published now without asking the user, if any. */
@@ -202,7 +187,7 @@ public final class OwnKeys {
         : new KeyStatus.Elsewhere(since);
   }
 
-  private Future<KeyStatus> announce(UserSecret secret) {
+  private KeyStatus announce(UserSecret secret) {
     return replaceIdentity(
         own ->
             IdentityBlob.parse(own.blob()).orElse(IdentityBlob.EMPTY).withKey(secret.publicKey()));
@@ -211,40 +196,23 @@ public final class OwnKeys {
   /**
    * @param change makes the new identity from the known one
    */
-  private Future<KeyStatus> replaceIdentity(Function<Contact, IdentityBlob> change) {
-    return client
-        .compute(() -> device.state().own())
-        .compose(
-            own ->
-                client
-                    .compute(() -> change.apply(own).encode())
-                    .compose(blob -> put(blob, own.ts())))
-        .map(OwnKeys::status);
-  }
-
-  private Future<DeviceState> put(Bytes blob, long replacedTs) {
-    return client
-        .putIdentity(blob, replacedTs)
-        .compose(
-            receipt ->
-                // "known" may mean that the node keeps a newer identity from another device.
-                receipt.status().equals("known")
-                    ? fetch()
-                    : client.compute(
-                        () ->
-                            device.update(
-                                state ->
-                                    state.withOwn(
-                                        state
-                                            .own()
-                                            .learn(blob, receipt.ts())
-                                            .checked(client.nowMs())))));
+  private KeyStatus replaceIdentity(Function<Contact, IdentityBlob> change) {
+    Contact own = device.state().own();
+    Bytes blob = change.apply(own).encode();
+    Receipt receipt = await(client.putIdentity(blob, own.ts()));
+    // "known" may mean that the node keeps a newer identity from another device.
+    if (receipt.status().equals("known")) {
+      return status(fetch());
+    }
+    return status(
+        device.update(
+            state -> state.withOwn(state.own().learn(blob, receipt.ts()).checked(client.nowMs()))));
   }
 
   /** Changes the name or the picture in the identity, keeping the key. */
-  Future<KeyStatus> publishProfile(UnaryOperator<IdentityBlob> edit) {
-    return check()
-        .compose(status -> replaceIdentity(own -> edit.apply(editable(own.blob(), status))));
+  void publishProfile(UnaryOperator<IdentityBlob> edit) {
+    KeyStatus status = askNode();
+    replaceIdentity(own -> edit.apply(editable(own.blob(), status)));
   }
 
   private static IdentityBlob editable(Bytes blob, KeyStatus status) {
@@ -270,8 +238,8 @@ public final class OwnKeys {
    */
   public Future<KeyStatus> publish(Consumer<Mnemonic> show) {
     return client
-        .compute(() -> device.state().presentSecret().orElseGet(() -> begin(show)))
-        .compose(this::announce);
+        .procedures()
+        .call(() -> announce(device.state().presentSecret().orElseGet(() -> begin(show))));
   }
 
   /** Replaces the user's keys with ones that only this device has. No words bring them back. */
@@ -288,7 +256,12 @@ public final class OwnKeys {
    *     they are.
    */
   public Future<KeyStatus> reset(Consumer<Mnemonic> show) {
-    return fetch().compose(state -> client.compute(() -> begin(show))).compose(this::announce);
+    return client.procedures().call(() -> replaceSecret(show));
+  }
+
+  private KeyStatus replaceSecret(Consumer<Mnemonic> show) {
+    fetch();
+    return announce(begin(show));
   }
 
   /** Creates a new secret, and stores it before anybody can encrypt to it. */
@@ -306,13 +279,15 @@ public final class OwnKeys {
    * @return fails with {@link Malformed} if the user's current keys do not derive from them
    */
   public Future<KeyStatus> enterWords(Mnemonic words) {
-    return check()
-        .compose(status -> client.compute(() -> device.update(state -> withSecretOf(words, state))))
-        .map(OwnKeys::status);
+    return client.procedures().call(() -> importSecret(UserSecret.of(words)));
   }
 
-  private static DeviceState withSecretOf(Mnemonic words, DeviceState state) {
-    UserSecret secret = UserSecret.of(words);
+  private KeyStatus importSecret(UserSecret secret) {
+    askNode();
+    return status(device.update(state -> withAnnounced(secret, state)));
+  }
+
+  private static DeviceState withAnnounced(UserSecret secret, DeviceState state) {
     if (!state.own().announces(secret)) {
       throw new Malformed("words", "do not lead to your present keys");
     }

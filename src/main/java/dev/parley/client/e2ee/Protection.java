@@ -1,9 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Stable;
-
 /** The encryption state of a message. */
-@Stable
 public sealed interface Protection {
 
   /** It was not encrypted: every node could read it. */

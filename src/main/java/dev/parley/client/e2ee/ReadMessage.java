@@ -1,9 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Internal;
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 
 /**
@@ -12,7 +11,6 @@ import dev.parley.protocol.Message;
  * @param message the message with the decrypted content, which its id and signature do not cover
  * @param record the message as the node stores it
  */
-@Stable
 public record ReadMessage(Message message, Message record, Protection protection) {
 
   /** The {@code msg_type} of the messages by which a user's devices agree. */
@@ -28,17 +26,37 @@ public record ReadMessage(Message message, Message record, Protection protection
    * Whether only devices use it: shared settings, or keys. Neither people nor bots get such a
    * message.
    */
-  @Internal
   public boolean isForDevices() {
     return isSharedSettings()
         || message.type() == KeyRequest.TYPE
         || message.type() == KeyGrant.TYPE;
   }
 
+  /** The same without key requests, which a device keeps until it has answered them. */
+  public boolean isOnlyForDevices() {
+    boolean isLinking = record.type() == LINKING && record.author().equals(record.peer());
+    return isLinking || isForDevices() && message.type() != KeyRequest.TYPE;
+  }
+
   /** Whether it has the type of shared settings, in any chat. */
-  @Internal
   public boolean isSharedSettings() {
     return message.type() == SHARED_SETTINGS;
+  }
+
+  /** The same message without its text and its control. */
+  public ReadMessage withoutContent() {
+    Message empty =
+        Message.stored(
+            message.key(),
+            message.chat(),
+            message.kind(),
+            message.peer(),
+            message.type(),
+            new byte[0],
+            Bytes.EMPTY,
+            message.directive(),
+            message.signed());
+    return new ReadMessage(empty, empty, protection);
   }
 
   /** What the message says. */
@@ -82,13 +100,11 @@ public record ReadMessage(Message message, Message record, Protection protection
   }
 
   /** Whether its key is missing, and could still arrive. */
-  @Internal
   public boolean awaitsKey() {
     return lacksKey() && SealedControl.of(record).isPresent();
   }
 
   /** Whether its key is one that later members may get, also if it is undecrypted. */
-  @Internal
   public boolean isShared() {
     return protection instanceof Protection.Encrypted how
         ? how.isShared()

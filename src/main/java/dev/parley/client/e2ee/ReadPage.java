@@ -1,6 +1,5 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Stable;
 import dev.parley.client.MessagePage;
 import dev.parley.client.MessagePage.Rejected;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
  * @param page as the node answered; its messages may be encrypted
  * @param strangers messages of a group whose authors may not write in it; do not show them to users
  */
-@Stable
 public record ReadPage(MessagePage page, List<ReadMessage> messages, List<Rejected> strangers) {
 
   public ReadPage {

@@ -1,13 +1,13 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.client.cipher.PaddedContent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.GroupClient.OpStore;
@@ -8,12 +10,13 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 
 /** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
 final class VerifiedGroups {
@@ -23,7 +26,7 @@ final class VerifiedGroups {
 
   private final ParleyClient client;
   private final GroupCache disk;
-  private final BiFunction<Hash, Address, Future<Void>> added;
+  private final BiConsumer<Hash, Address> added;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
@@ -34,31 +37,38 @@ final class VerifiedGroups {
   /**
    * @param added see {@link OpStore#added}
    */
-  VerifiedGroups(
-      ParleyClient client, GroupCache disk, BiFunction<Hash, Address, Future<Void>> added) {
+  VerifiedGroups(ParleyClient client, GroupCache disk, BiConsumer<Hash, Address> added) {
     this.added = added;
-    this.client = client.keeping(new Kept());
+    this.client = client.keeping(new CachedOps());
     this.disk = disk;
   }
 
-  private final class Kept implements OpStore {
+  /** A procedure may be waiting for these methods, so they must not wait for a turn. */
+  private final class CachedOps implements OpStore {
 
     @Override
     public Future<Void> added(Hash chat, Address user) {
       forget(chat);
-      return added.apply(chat, user).otherwiseEmpty();
+      return client.procedures().start(() -> added.accept(chat, user)).otherwiseEmpty();
     }
 
     @Override
     public Future<History> read(Hash chat) {
-      return readComplete(chat).map(VerifiedGroup::history);
+      return client.procedures().spawn(() -> readComplete(chat).history());
     }
 
     @Override
-    public Future<Void> keep(MemberOp op) {
-      return known(op.chat())
-          .compose(old -> client.compute(() -> resolve(op.chat(), old, old.with(List.of(op)), 0)))
-          .mapEmpty();
+    public Future<Void> keep(List<MemberOp> ops) {
+      return client.procedures().start(() -> add(ops));
+    }
+  }
+
+  /** Keeps verified ops of one group, unless the device lacks the op that created it. */
+  synchronized void add(List<MemberOp> ops) {
+    Hash chat = ops.get(0).chat();
+    History old = known(chat);
+    if (!old.ops().isEmpty() || ops.get(0).type() == OpType.CREATE) {
+      resolve(chat, old, old.with(ops), 0);
     }
   }
 
@@ -67,10 +77,10 @@ final class VerifiedGroups {
     return client;
   }
 
-  Future<VerifiedGroup> find(Hash chat) {
+  VerifiedGroup find(Hash chat) {
     Entry entry = memory.get(chat);
     return entry != null && Math.abs(client.nowMs() - entry.readMs) < FRESH_MS
-        ? Future.succeededFuture(entry.group)
+        ? entry.group
         : read(chat);
   }
 
@@ -78,68 +88,50 @@ final class VerifiedGroups {
    * The group for a message whose conditions name its cursor, so that its age does not matter. It
    * fails if the node withholds ops.
    */
-  Future<VerifiedGroup> forWriting(Hash chat) {
+  VerifiedGroup forWriting(Hash chat) {
     Entry entry = memory.get(chat);
     return entry != null && entry.readMs != 0 && entry.isComplete
-        ? Future.succeededFuture(entry.group)
+        ? entry.group
         : readComplete(chat);
   }
 
   /** Asks the node for the ops that this device lacks. */
-  Future<VerifiedGroup> read(Hash chat) {
+  VerifiedGroup read(Hash chat) {
     return readWith(chat, List.of());
   }
 
   /** Like {@link #read}, with verified ops that the node's list may lack. They are kept too. */
-  Future<VerifiedGroup> readWith(Hash chat, List<MemberOp> more) {
+  VerifiedGroup readWith(Hash chat, List<MemberOp> more) {
     long nowMs = client.nowMs();
-    return known(chat)
-        .compose(
-            old ->
-                download(chat, old)
-                    .compose(
-                        now -> client.compute(() -> resolve(chat, old, now.with(more), nowMs))));
+    History old = known(chat);
+    History read = await(client.groups().history(chat, old));
+    if (!read.isComplete()) {
+      // It starts again without a cursor, since that of a lying node may have skipped ops.
+      read = await(client.groups().history(chat, new History(read.ops(), List.of(), "")));
+    }
+    return resolve(chat, old, read.with(more), nowMs);
   }
 
-  /** Null if the device has no ops of the group. It asks no node, and blocks on the disk. */
+  /** Null if the device has no ops of the group. It asks no node. */
   GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? disk.state(chat) : entry.group.state();
   }
 
-  private Future<History> known(Hash chat) {
+  /** The ops that the device has. It asks no node. */
+  History known(Hash chat) {
     Entry entry = memory.get(chat);
-    return entry == null
-        ? client.compute(() -> disk.read(chat))
-        : Future.succeededFuture(entry.group.history());
+    return entry == null ? disk.read(chat) : entry.group.history();
   }
 
   /** Like {@link #read}, but fails if the node withholds ops. Use it to decide who gets a key. */
-  Future<VerifiedGroup> readComplete(Hash chat) {
-    return read(chat).compose(group -> client.compute(group.history()::requireComplete).map(group));
+  VerifiedGroup readComplete(Hash chat) {
+    VerifiedGroup group = read(chat);
+    group.history().requireComplete();
+    return group;
   }
 
-  private Future<History> download(Hash chat, History known) {
-    return client
-        .groups()
-        .history(chat, known)
-        .compose(
-            history ->
-                client
-                    .compute(history::isComplete)
-                    .compose(
-                        isComplete ->
-                            isComplete
-                                ? Future.succeededFuture(history)
-                                : downloadAll(chat, history)));
-  }
-
-  /** Starts without a cursor, since that of a lying node may have skipped ops. */
-  private Future<History> downloadAll(Hash chat, History known) {
-    return client.groups().history(chat, new History(known.ops(), List.of(), ""));
-  }
-
-  private VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
+  private synchronized VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
     Entry before = memory.get(chat);
     // An op that was kept during the download stays, since a node can delay its answer.
     List<MemberOp> kept = before == null ? List.of() : before.group.history().ops();

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Retries;
 import dev.parley.client.UntrustedAnswerException;
@@ -11,7 +13,6 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class VerifiedRoster {
     this.disk = disk;
   }
 
-  /** What this device knows. It asks no node, and blocks on the disk. */
+  /** What this device knows. It asks no node. */
   KeyChanges known() {
     return view().changes();
   }
@@ -62,6 +63,11 @@ final class VerifiedRoster {
   Roster view() {
     Known now = load();
     return isElsewhere ? now.elsewhere() : now.roster();
+  }
+
+  /** The id of this device's network; null if it has used none. */
+  Hash network() {
+    return load().network();
   }
 
   private synchronized Known load() {
@@ -74,94 +80,82 @@ final class VerifiedRoster {
   }
 
   /** The roster for a message whose conditions name its cursor, so that its age does not matter. */
-  Future<Roster> forWriting() {
-    return client
-        .compute(this::view)
-        .compose(
-            view ->
-                view.cursor() != null && askedMs != 0
-                    ? Future.succeededFuture(view)
-                    : find().compose(found -> client.compute(this::view)));
+  Roster forWriting() {
+    if (view().cursor() == null || askedMs == 0) {
+      find();
+    }
+    return view();
   }
 
   /** A roster that cannot be read must not end all chats, so messages no longer name its cursor. */
-  private synchronized Void unfollow() {
+  private synchronized void unfollow() {
     if (load().roster().cursor() != null) {
       known = new Known(known.network(), null, known.roster().at(null));
     }
-    return null;
   }
 
   /**
-   * The same, at most a minute old if the node answers. It never fails: a node that refuses could
-   * as well withhold ops, and a flooded roster must not end all chats.
+   * What this device knows, at most a minute old if the node answers. It never fails: a node that
+   * refuses could as well withhold ops, and a flooded roster must not end all chats.
    */
-  Future<KeyChanges> find() {
-    boolean isFresh = Math.abs(client.nowMs() - askedMs) < FRESH_MS;
-    return (isFresh ? Future.succeededFuture() : update().otherwiseEmpty())
-        .compose(done -> client.compute(this::known));
+  KeyChanges find() {
+    try {
+      if (Math.abs(client.nowMs() - askedMs) >= FRESH_MS) {
+        update();
+      }
+    } catch (RuntimeException e) {
+      // The last known roster serves.
+    }
+    return known();
   }
 
   /** Asks the node, and fails if it is not of this device's network. */
-  Future<KeyChanges> read() {
-    return update()
-        .compose(
-            done ->
-                client.compute(
-                    () -> {
-                      if (isElsewhere && load().network() == null) {
-                        throw new NotPrivateException();
-                      } else if (isElsewhere) {
-                        throw new UntrustedAnswerException(
-                            "it is not of the network that this device has used first; keep a key file for each network");
-                      }
-                      return known();
-                    }));
+  KeyChanges read() {
+    update();
+    if (isElsewhere && network() == null) {
+      throw new NotPrivateException();
+    } else if (isElsewhere) {
+      throw new UntrustedAnswerException(
+          "it is not of the network that this device has used first; keep a key file for each network");
+    }
+    return known();
   }
 
-  private Future<Void> update() {
+  private void update() {
     long startMs = client.nowMs();
     long before = changes.get();
+    boolean isOutage = false;
+    try {
+      download();
+    } catch (RuntimeException e) {
+      isOutage = Retries.isTemporary(e);
+      if (!isOutage) {
+        unfollow();
+      }
+      throw e;
+    } finally {
+      // After an outage, ask again at once: this may have been the moment of a lock-out.
+      askedMs = isOutage || changes.get() != before ? 0 : startMs;
+    }
+  }
+
+  private void download() {
     NetworkClient network = NetworkClient.of(client);
-    return client
-        .node()
-        .compose(
-            node -> node.isPrivate() ? network.find() : Future.succeededFuture(Optional.empty()))
-        .compose(found -> client.compute(() -> found.map(Network::id).filter(this::isOwn)))
-        .compose(
-            own -> {
-              isElsewhere = own.isEmpty();
-              return own.isEmpty() ? Future.<Void>succeededFuture() : update(network, own.get());
-            })
-        .recover(
-            failure ->
-                Retries.isTemporary(failure)
-                    ? Future.failedFuture(failure)
-                    : client
-                        .compute(this::unfollow)
-                        .compose(done -> Future.<Void>failedFuture(failure)))
-        .andThen(
-            done -> {
-              // After an outage, ask again at once: this may have been the moment of a lock-out.
-              boolean isOutage = done.failed() && Retries.isTemporary(done.cause());
-              askedMs = isOutage || changes.get() != before ? 0 : startMs;
-            });
+    Optional<Network> found =
+        await(client.node()).isPrivate() ? await(network.find()) : Optional.empty();
+    Hash id = found.map(Network::id).filter(this::isOwn).orElse(null);
+    isElsewhere = id == null;
+    if (id != null) {
+      keep(id, groups.readWith(id, await(network.leavesWithSuccessor(id))));
+    }
   }
 
   private boolean isOwn(Hash network) {
-    Hash own = load().network();
+    Hash own = network();
     return own == null || own.equals(network);
   }
 
-  private Future<Void> update(NetworkClient network, Hash id) {
-    return network
-        .leavesWithSuccessor(id)
-        .compose(leaves -> groups.readWith(id, leaves))
-        .compose(roster -> client.compute(() -> keep(id, roster)))
-        .mapEmpty();
-  }
-
-  private synchronized Known keep(Hash id, VerifiedGroup roster) {
+  private synchronized void keep(Hash id, VerifiedGroup roster) {
     List<MemberOp> ops = roster.history().ops();
     if (roster.kind() != ChatKind.NETWORK || !isOwn(id)) {
       throw new UntrustedAnswerException("its network id is not that of the roster");
@@ -172,7 +166,6 @@ final class VerifiedRoster {
     if (known.group() != roster) {
       known = new Known(id, roster, Roster.of(ops, roster.state()).at(roster.history().cursor()));
     }
-    return known;
   }
 
   /** Makes the next {@link #find} ask the node. */

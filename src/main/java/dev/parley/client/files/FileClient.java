@@ -1,17 +1,18 @@
 package dev.parley.client.files;
 
-import dev.parley.base.Internal;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.client.ApiException;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.PieceReader.Chunk;
 import dev.parley.protocol.Hash;
@@ -35,7 +36,6 @@ import java.util.function.Function;
  * FileException}, or as those of {@link ParleyClient} do: for example with an {@link ApiException}
  * whose code is {@code quota_exceeded} or {@code disk_low}.
  */
-@Stable
 public final class FileClient {
 
   /** The author chooses the size of a file, so {@link #read} needs a limit. */
@@ -77,7 +77,6 @@ public final class FileClient {
   }
 
   /** The same for a caller who sends the message, and may add a timer and the previous text. */
-  @Internal
   public <T> Future<T> send(
       Recipient to,
       List<FileUpload> files,
@@ -85,12 +84,15 @@ public final class FileClient {
       boolean isEncrypted,
       Function<List<Attachment>, Future<T>> message) {
     List<FileUpload> all = List.copyOf(files);
-    return client
-        .compute(() -> longest(to, all, text).toDraft())
-        .compose(draft -> isEncrypted ? encrypted.check(to, draft) : Future.<Void>succeededFuture())
-        .compose(allowed -> client.signedStatus())
-        .map(node -> requireAllowed(all, node))
-        .compose(allowed -> uploader.send(to, all, message));
+    return transfer(
+        () -> {
+          Draft draft = longest(to, all, text).toDraft();
+          if (isEncrypted) {
+            await(encrypted.check(to, draft));
+          }
+          requireAllowed(all, await(client.signedStatus()));
+          return uploader.send(to, all, message);
+        });
   }
 
   /** The message at its largest, to refuse it before anything is uploaded. */
@@ -104,14 +106,13 @@ public final class FileClient {
         .withPrevious(new Content.Previous(Hash.of(new byte[Hash.LENGTH]), 0));
   }
 
-  private static Void requireAllowed(List<FileUpload> files, JsonObject node) {
+  private static void requireAllowed(List<FileUpload> files, JsonObject node) {
     long limit = node.getValue("largest_file") instanceof Number bytes ? bytes.longValue() : 0;
     for (FileUpload file : files) {
       if (limit > 0 && file.file().size() > limit) {
         throw FileUpload.tooLarge(file.file().title(), limit);
       }
     }
-    return null;
   }
 
   /**
@@ -119,14 +120,16 @@ public final class FileClient {
    * of the message. It has no effect once the message is on its way.
    */
   public Future<Void> cancel(FileUpload file) {
-    return uploader.cancel(file);
+    return uploader
+        .cancel(file)
+        .map(begun -> client.procedures().run(() -> uploader.withdraw(begun.chat(), begun.id())))
+        .orElseGet(Future::succeededFuture);
   }
 
   /** Makes all nodes delete files that the user has sent to a chat. That frees their quota. */
   public Future<Void> withdraw(Recipient chat, List<Attachment> files) {
-    return Uploader.each(
-        files.stream().filter(file -> !file.isExpired()).toList(),
-        file -> uploader.withdraw(chat, file.id()));
+    List<Hash> ids = files.stream().filter(file -> !file.isExpired()).map(Attachment::id).toList();
+    return client.procedures().run(() -> ids.forEach(id -> uploader.withdraw(chat, id)));
   }
 
   /** Fetches a whole file of at most {@link #MAX_READ_BYTES} into memory. */
@@ -143,21 +146,17 @@ public final class FileClient {
               Reason.TOO_LARGE,
               file.file().title() + " is too large to read into memory; save or stream it"));
     }
-    PieceReader reader = new PieceReader(client, file);
-    return reader
-        .open()
-        .map(opened -> ByteBuffer.allocate((int) (to - from)))
-        .compose(
-            bytes ->
-                reader
-                    .range(from, to)
-                    .forEach(
-                        chunk -> {
-                          reader.report(bytes.put(chunk.bytes()).position(), to - from);
-                          return Future.succeededFuture();
-                        })
-                    .map(done -> bytes.array()))
-        .andThen(done -> reader.stop());
+    return download(file, reader -> read(reader, from, to));
+  }
+
+  private static byte[] read(PieceReader reader, long from, long to) {
+    await(reader.open());
+    ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
+    for (Pipeline<Chunk> chunks = reader.range(from, to); chunks.hasNext(); ) {
+      bytes.put(await(chunks.next()).bytes());
+      reader.report(bytes.position(), to - from);
+    }
+    return bytes.array();
   }
 
   /** A whole file as a stream; see {@link #stream(FileDownload, long, long)}. */
@@ -180,65 +179,42 @@ public final class FileClient {
    * that is there.
    */
   public Future<Path> save(FileDownload file, Path directory) {
-    PieceReader reader = new PieceReader(client, file);
-    SavedFile saved = new SavedFile(reader, file, directory);
-    return reader
-        .open()
-        .compose(opened -> compute(saved::findWhole))
-        .compose(
-            whole ->
-                whole.isPresent()
-                    ? Future.succeededFuture(whole.get())
-                    : compute(saved::open)
-                        .map(valid -> reader.range(valid, file.file().size()))
-                        .compose(rest -> rest.forEach(chunk -> compute(() -> saved.write(chunk))))
-                        .compose(written -> compute(saved::publish)))
-        .recover(
-            failure -> {
-              reader.stop();
-              boolean isFinal =
-                  failure instanceof FileException it && it.reason() != Reason.INCOMPLETE;
-              return compute(() -> saved.abandon(!isFinal))
-                  .transform(done -> Future.failedFuture(failure));
-            });
+    return download(file, reader -> new SavedFile(reader, file, directory).save());
   }
 
   /** Fetches a file, to send it to another chat. It gets a new key there. */
   public Future<FileUpload> copy(FileDownload file) {
-    Attachment it = file.file();
+    return download(file, reader -> copy(reader, file.file()));
+  }
+
+  private static FileUpload copy(PieceReader reader, Attachment file) throws IOException {
+    await(reader.open());
+    Spool spool = new Spool();
+    try {
+      for (Pipeline<Chunk> chunks = reader.range(0, file.size()); chunks.hasNext(); ) {
+        Chunk chunk = await(chunks.next());
+        spool.append(chunk.bytes());
+        reader.report(chunk.end(), file.size());
+      }
+    } catch (IOException | RuntimeException e) {
+      spool.close();
+      throw e;
+    }
+    return FileUpload.of(file.name(), spool, null)
+        .describedAs(file.width(), file.height(), file.milliseconds(), file.preview());
+  }
+
+  private interface Download<T> {
+    T from(PieceReader reader) throws IOException;
+  }
+
+  private <T> Future<T> download(FileDownload file, Download<T> download) {
     PieceReader reader = new PieceReader(client, file);
-    return reader
-        .open()
-        .compose(opened -> compute(Spool::new))
-        .compose(
-            spool ->
-                reader
-                    .range(0, it.size())
-                    .forEach(chunk -> compute(() -> append(spool, chunk, reader, it.size())))
-                    .compose(
-                        done -> compute(() -> FileUpload.of(it.name(), spool, null)),
-                        failure -> discard(spool, failure)))
-        .andThen(done -> reader.stop())
-        .map(copy -> copy.describedAs(it.width(), it.height(), it.milliseconds(), it.preview()));
+    return transfer(() -> download.from(reader)).andThen(done -> reader.stop());
   }
 
-  private static Void append(Spool spool, Chunk chunk, PieceReader reader, long size)
-      throws IOException {
-    spool.append(chunk.bytes());
-    reader.report(chunk.end(), size);
-    return null;
-  }
-
-  private <T> Future<T> discard(Spool spool, Throwable failure) {
-    return compute(
-            () -> {
-              spool.close();
-              return null;
-            })
-        .transform(closed -> Future.failedFuture(failure));
-  }
-
-  private <T> Future<T> compute(Callable<T> work) {
-    return FileRequests.compute(client, work);
+  /** A transfer can take hours, so it must not keep other calls from their turn. */
+  private <T> Future<T> transfer(Callable<T> procedure) {
+    return client.procedures().spawn(FileRequests.unchecked(procedure));
   }
 }

@@ -1,14 +1,17 @@
 package dev.parley.client.files;
 
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Attachment;
 import dev.parley.protocol.Address;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A file of a message, for {@link FileClient} to fetch. Creating it fetches nothing. */
 @Stable
+@NullMarked
 public final class FileDownload {
 
   final Recipient chat;
@@ -19,7 +22,7 @@ public final class FileDownload {
   volatile boolean isCancelled;
 
   /** Null until it is fetched and checked. It is kept for the next range. */
-  volatile PieceList list;
+  volatile @Nullable PieceList list;
 
   private final Attachment file;
 

@@ -1,6 +1,7 @@
 package dev.parley.client.files;
 
 import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * How far the transfer of a file is.
@@ -9,6 +10,7 @@ import dev.parley.base.Stable;
  * @param total the bytes of the file, or of the range that is read
  */
 @Stable
+@NullMarked
 public record FileProgress(Stage stage, long done, long total) {
 
   /** What happens now. */

@@ -35,14 +35,17 @@ record FileRequests(ParleyClient client, Recipient chat, Address author, Hash id
 
   /** Runs work that blocks, and reports a failure of the disk as unchecked. */
   static <T> Future<T> compute(ParleyClient client, Callable<T> work) {
-    return client.compute(
-        () -> {
-          try {
-            return work.call();
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return client.compute(unchecked(work));
+  }
+
+  static <T> Callable<T> unchecked(Callable<T> work) {
+    return () -> {
+      try {
+        return work.call();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    };
   }
 
   /** Writes the record. Since a second one is harmless, a lost answer is a plain failure. */

@@ -1,8 +1,9 @@
 package dev.parley.client.files;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.media.Picture;
 import dev.parley.client.media.PictureMetadata;
@@ -16,7 +17,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file to send with one message. It remembers its key, so sending it again after a failure
@@ -24,6 +28,7 @@ import java.util.function.Consumer;
  * by their first bytes.
  */
 @Stable
+@NullMarked
 public final class FileUpload {
 
   /** A picture is cleaned in memory. */
@@ -35,12 +40,12 @@ public final class FileUpload {
   final Slices content;
 
   /** Lets a later process resume the upload; null if the content has no lasting place. */
-  final Path path;
+  final @Nullable Path path;
 
   volatile Duration patience = Patience.DEFAULT;
 
   /** Null until the file is encrypted for a chat, and again when it is withdrawn. */
-  volatile SealedFile sealed;
+  volatile @Nullable SealedFile sealed;
 
   /** Whether a message that names the file may be stored. Then it must not be withdrawn. */
   volatile boolean mayBeSent;
@@ -54,7 +59,7 @@ public final class FileUpload {
   private volatile Attachment description;
   private volatile Consumer<FileProgress> listener = progress -> {};
 
-  private FileUpload(String name, Slices content, Path path, int width, int height) {
+  private FileUpload(String name, Slices content, @Nullable Path path, int width, int height) {
     this.content = content;
     this.path = path;
     description = new Attachment(NO_ID, NO_ID, content.size(), width, height, 0, Bytes.EMPTY, name);
@@ -103,7 +108,7 @@ public final class FileUpload {
   }
 
   /** Takes over the content, and closes it if it is refused or replaced. */
-  static FileUpload of(String name, Slices content, Path path) throws IOException {
+  static FileUpload of(String name, Slices content, @Nullable Path path) throws IOException {
     FileUpload upload = null;
     try {
       requireSize(name, content.size());
@@ -121,7 +126,8 @@ public final class FileUpload {
     }
   }
 
-  private static FileUpload unchanged(String name, Slices content, Path path) throws IOException {
+  private static FileUpload unchanged(String name, Slices content, @Nullable Path path)
+      throws IOException {
     FileUpload upload = new FileUpload(name, content, path, 0, 0);
     Playable.of(content)
         .ifPresent(
@@ -129,7 +135,7 @@ public final class FileUpload {
     return upload;
   }
 
-  private static FileUpload described(String name, byte[] clean, Slices copy, Path path) {
+  private static FileUpload described(String name, byte[] clean, Slices copy, @Nullable Path path) {
     Picture picture = Picture.of(clean).orElse(new Picture(null, 0, 0));
     return new FileUpload(
         name,
@@ -189,6 +195,12 @@ public final class FileUpload {
   public FileUpload retryFor(Duration time) {
     patience = time;
     return this;
+  }
+
+  /** Where a later process finds the content; empty if it has no lasting place. */
+  @Internal
+  public Optional<Path> path() {
+    return Optional.ofNullable(path);
   }
 
   /** The file as the message will describe it, but with zeros as its key and id. */

@@ -1,5 +1,7 @@
 package dev.parley.client.files;
 
+import dev.parley.base.Backoff;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.SignedRequests;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -14,8 +16,7 @@ final class Patience {
 
   static final Duration DEFAULT = Duration.ofMinutes(1);
 
-  private static final long FIRST_PAUSE_MS = 100;
-  private static final long LONGEST_PAUSE_MS = 3_000;
+  private static final Backoff BACKOFF = new Backoff(100, 3_000);
 
   private final SignedRequests requests;
   private final Duration limit;
@@ -31,7 +32,7 @@ final class Patience {
 
   <T> Future<T> run(Supplier<Future<T>> step) {
     AtomicReference<T> result = new AtomicReference<>();
-    return Pipeline.repeat(
+    return AsyncLoop.repeat(
             () ->
                 step.get()
                     .map(
@@ -56,8 +57,7 @@ final class Patience {
     if (!hasTime || !isTemporary.test(failure)) {
       return Future.failedFuture(failure);
     }
-    long ms =
-        Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(failures.getAndIncrement(), 10));
-    return requests.pause(ms - ThreadLocalRandom.current().nextLong(ms / 2));
+    return requests.pause(
+        BACKOFF.jittered(failures.getAndIncrement(), ThreadLocalRandom.current()));
   }
 }

@@ -3,10 +3,10 @@ package dev.parley.client.files;
 import static dev.parley.client.files.FileRequests.isRefusal;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Retries;
 import dev.parley.client.cipher.PieceCipher;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.FileProgress.Stage;
 import dev.parley.protocol.Hash;
@@ -133,7 +133,10 @@ final class PieceReader {
 
   private FileException gone() {
     return new FileException(
-        Reason.GONE, "the node does not have " + file.title() + ": it has expired or was deleted");
+        Reason.GONE,
+        "the node does not have "
+            + file.title()
+            + ": it has expired, was deleted, or was lost in a restore");
   }
 
   private FileException damaged() {

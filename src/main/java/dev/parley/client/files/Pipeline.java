@@ -1,13 +1,12 @@
 package dev.parley.client.files;
 
+import dev.parley.base.async.AsyncLoop;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.PrimitiveIterator;
 import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -42,41 +41,12 @@ final class Pipeline<T> {
 
   /** Passes each result on, and waits for that before the next. It stops at the first failure. */
   Future<Void> forEach(Function<T, Future<?>> use) {
-    return repeat(
-        () ->
-            hasNext()
-                ? next().compose(result -> use.apply(result).map(true))
-                : Future.succeededFuture(false));
+    return AsyncLoop.whileTrue(
+        this::hasNext, () -> next().compose(result -> use.apply(result).mapEmpty()));
   }
 
   /** Completes when the tasks that still run have ended. */
   Future<Void> settled() {
     return Future.join(running.stream().toList()).<Void>mapEmpty().otherwiseEmpty();
-  }
-
-  /**
-   * Repeats a step while its result is true. The futures of a blocking client are complete at once,
-   * so a recursion would overflow the stack.
-   */
-  static Future<Void> repeat(Supplier<Future<Boolean>> step) {
-    Promise<Void> done = Promise.promise();
-    repeat(step, done);
-    return done.future();
-  }
-
-  private static void repeat(Supplier<Future<Boolean>> step, Promise<Void> done) {
-    Future<Boolean> last;
-    do {
-      last = Future.succeededFuture().compose(start -> step.get());
-    } while (last.succeeded() && last.result());
-    last.onComplete(
-        more -> {
-          if (more) {
-            repeat(step, done);
-          } else {
-            done.complete();
-          }
-        },
-        done::fail);
   }
 }

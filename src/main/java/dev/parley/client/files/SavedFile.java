@@ -1,9 +1,11 @@
 package dev.parley.client.files;
 
+import static dev.parley.client.Procedures.await;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.PieceReader.Chunk;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
@@ -48,8 +50,29 @@ final class SavedFile {
     partial = partial(1);
   }
 
+  /** Fetches what is missing, and returns the path of the whole file. */
+  Path save() throws IOException {
+    try {
+      await(reader.open());
+      Optional<Path> whole = findWhole();
+      return whole.isPresent() ? whole.get() : complete();
+    } catch (IOException | RuntimeException e) {
+      abandon(e);
+      throw e;
+    }
+  }
+
+  private Path complete() throws IOException {
+    for (Pipeline<Chunk> rest = reader.range(open(), file.size()); rest.hasNext(); ) {
+      Chunk chunk = await(rest.next());
+      Slices.write(channel, chunk.position(), chunk.bytes());
+      reader.report(chunk.end(), file.size());
+    }
+    return publish();
+  }
+
   /** The copy that an earlier attempt has completed. */
-  Optional<Path> findWhole() throws IOException {
+  private Optional<Path> findWhole() throws IOException {
     if (!Files.isDirectory(directory)) {
       throw new Malformed("there is no directory " + directory);
     }
@@ -73,7 +96,7 @@ final class SavedFile {
   }
 
   /** Opens the partial file, and returns how many of its bytes are right. */
-  long open() throws IOException {
+  private long open() throws IOException {
     FileChannel opened = openPartial();
     try {
       channel = opened.tryLock() == null ? null : opened;
@@ -117,14 +140,8 @@ final class SavedFile {
     return valid;
   }
 
-  Void write(Chunk chunk) throws IOException {
-    Slices.write(channel, chunk.position(), chunk.bytes());
-    reader.report(chunk.end(), file.size());
-    return null;
-  }
-
   /** Gives the file its name, with a number if that is taken. */
-  Path publish() throws IOException {
+  private Path publish() throws IOException {
     channel.force(true);
     for (int copy = 1; copy <= MAX_COPIES; copy++) {
       try {
@@ -150,22 +167,16 @@ final class SavedFile {
     Files.deleteIfExists(partial);
   }
 
-  /**
-   * Ends a failed attempt.
-   *
-   * @param mayResume whether another attempt may succeed, so that what is there is kept
-   */
-  Void abandon(boolean mayResume) throws IOException {
-    if (channel == null && !mayResume && OwnFile.isAt(partial)) {
-      Files.delete(partial);
-    } else if (channel != null) {
-      try (FileChannel open = channel) {
-        if (!mayResume || open.size() == 0) {
-          Files.deleteIfExists(partial);
-        }
+  /** Ends a failed attempt. What is there is kept if another attempt may succeed. */
+  private void abandon(Exception failure) {
+    boolean isFinal = failure instanceof FileException it && it.reason() != Reason.INCOMPLETE;
+    try (FileChannel open = channel) {
+      if (open == null ? isFinal && OwnFile.isAt(partial) : isFinal || Files.size(partial) == 0) {
+        Files.deleteIfExists(partial);
       }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
     }
-    return null;
   }
 
   private Path partial(int copy) {

@@ -1,6 +1,6 @@
 package dev.parley.client.files;
 
-import dev.parley.client.Attachment;
+import dev.parley.client.content.Attachment;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.Normalizer;

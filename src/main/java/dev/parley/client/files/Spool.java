@@ -1,7 +1,7 @@
 package dev.parley.client.files;
 
-import dev.parley.client.Attachment;
 import dev.parley.client.cipher.PieceCipher;
+import dev.parley.client.content.Attachment;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Pieces;

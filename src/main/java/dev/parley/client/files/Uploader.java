@@ -1,22 +1,26 @@
 package dev.parley.client.files;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
+import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.cipher.PieceCipher;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileProgress.Stage;
 import dev.parley.client.files.UploadJournal.Entry;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -32,25 +36,32 @@ final class Uploader {
   }
 
   /** Uploads the files one after the other, and then sends their message. */
-  <T> Future<T> send(
-      Recipient to, List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
-    return withdrawAbandoned()
-        .compose(done -> each(files, file -> upload(to, file)))
-        .compose(uploaded -> sendMessage(files, message))
-        .recover(failure -> fail(files, failure));
+  <T> T send(Recipient to, List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
+    try {
+      for (Entry old : journal.entries(entry -> entry.isAbandoned(client.nowMs()))) {
+        withdraw(old.chat(), old.id());
+      }
+      files.forEach(file -> upload(to, file));
+      return sendMessage(files, message);
+    } catch (Exception e) {
+      withdrawIfFinal(files, e);
+      // A cancel also causes other failures, as the node refuses a withdrawn file.
+      files.forEach(FileUpload::requireWanted);
+      throw e;
+    }
   }
 
-  private <T> Future<T> fail(List<FileUpload> files, Throwable failure) {
+  private void withdrawIfFinal(List<FileUpload> files, Throwable failure) {
     boolean isFinal =
         files.stream().anyMatch(file -> file.isCancelled)
             || !(mayBeStored(failure) || PieceSender.isTemporary(failure));
-    return (isFinal ? withdraw(files) : Future.succeededFuture())
-        .transform(
-            withdrawn -> {
-              // A cancel also causes other failures, as the node refuses a withdrawn file.
-              files.forEach(FileUpload::requireWanted);
-              return Future.failedFuture(failure);
-            });
+    try {
+      if (isFinal) {
+        files.forEach(file -> takeBack(file).ifPresent(it -> withdraw(it.chat(), it.id())));
+      }
+    } catch (RuntimeException e) {
+      // The files stay in the journal, and are withdrawn when they count as abandoned.
+    }
   }
 
   /** Whether a message may be stored although sending it has failed. */
@@ -61,113 +72,106 @@ final class Uploader {
   }
 
   /** The files leave the journal first: it must never withdraw one that a message names. */
-  private <T> Future<T> sendMessage(
-      List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
+  private <T> T sendMessage(List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
     synchronized (this) {
       files.forEach(FileUpload::requireWanted);
       files.forEach(file -> file.isInMessage = true);
     }
     List<Attachment> items =
         files.stream().map(it -> it.file(it.sealed.cipher().key(), it.sealed.id())).toList();
-    return forget(items.stream().map(Attachment::id).toList())
-        .compose(forgotten -> message.apply(items))
-        .transform(
-            result ->
-                compute(() -> finish(files, result.cause()))
-                    .transform(
-                        finished ->
-                            result.succeeded()
-                                ? Future.succeededFuture(result.result())
-                                : Future.failedFuture(result.cause())));
+    try {
+      journal.remove(items.stream().map(Attachment::id).toList());
+      T sent = await(message.apply(items));
+      finish(files, null);
+      return sent;
+    } catch (Exception e) {
+      finish(files, e);
+      throw e;
+    }
   }
 
   /**
    * @param failure of the message; null if it was sent
    */
-  private Void finish(List<FileUpload> files, Throwable failure) {
+  private void finish(List<FileUpload> files, Throwable failure) {
     for (FileUpload file : files) {
       file.isSent = failure == null;
       file.mayBeSent |= file.isSent || mayBeStored(failure);
       file.isInMessage = false;
     }
-    for (FileUpload file : files) {
-      if (file.isSent) {
-        file.close();
-      } else if (!file.mayBeSent) {
-        journal.add(file.sealed, file.path, client.nowMs());
+    try {
+      for (FileUpload file : files) {
+        if (file.isSent) {
+          file.close();
+        } else if (!file.mayBeSent) {
+          journal.add(file.sealed, file.path, client.nowMs());
+        }
       }
+    } catch (RuntimeException e) {
+      // The caller must learn what became of the message, and not of the cleanup.
     }
-    return null;
   }
 
-  private Future<Void> upload(Recipient to, FileUpload file) {
+  private void upload(Recipient to, FileUpload file) {
     file.requireWanted();
     SealedFile sealed = file.sealed;
-    if (sealed != null) {
-      return sendPieces(file, sealed);
+    if (sealed == null) {
+      Entry begun = journal.find(to, file.path, client.nowMs()).orElse(null);
+      if (begun != null && resume(file, begun)) {
+        return;
+      }
+      sealed = seal(to, file, PieceCipher.random(to.chat(client.address()), client.address()));
+      journal.add(sealed, file.path, client.nowMs());
     }
-    return compute(() -> journal.find(to, file.path, client.nowMs()))
-        .compose(begun -> begun.map(it -> resume(file, it)).orElseGet(() -> begin(to, file)));
+    sendPieces(file, sealed);
   }
 
-  private Future<Void> begin(Recipient to, FileUpload file) {
-    return seal(to, file, PieceCipher.random(to.chat(client.address()), client.address()))
-        .compose(
-            encrypted ->
-                compute(
-                    () -> {
-                      journal.add(encrypted, file.path, client.nowMs());
-                      return encrypted;
-                    }))
-        .compose(encrypted -> sendPieces(file, encrypted));
-  }
-
-  /** The old key is used only if it gives the old file id, which proves the same content. */
-  private Future<Void> resume(FileUpload file, Entry begun) {
+  /**
+   * Completes an earlier upload, or else withdraws it and returns false. The old key is used only
+   * if it gives the old file id, which proves the same content.
+   */
+  private boolean resume(FileUpload file, Entry begun) {
     Recipient to = begun.chat();
-    return seal(to, file, new PieceCipher(begun.key(), to.chat(client.address()), client.address()))
-        .compose(
-            again ->
-                again.id().equals(begun.id())
-                    ? sendPieces(file, again).map(true).recover(Uploader::wasWithdrawn)
-                    : Future.succeededFuture(false))
-        .compose(
-            isDone ->
-                isDone
-                    ? Future.succeededFuture()
-                    : withdraw(to, begun.id()).compose(withdrawn -> begin(to, file)));
+    SealedFile again =
+        seal(to, file, new PieceCipher(begun.key(), to.chat(client.address()), client.address()));
+    try {
+      if (again.id().equals(begun.id())) {
+        sendPieces(file, again);
+        return true;
+      }
+    } catch (ApiException e) {
+      boolean wasWithdrawn = e.code().equals("exists");
+      if (!wasWithdrawn) {
+        throw e;
+      }
+    }
+    withdraw(to, begun.id());
+    return false;
   }
 
-  private static Future<Boolean> wasWithdrawn(Throwable failure) {
-    return FileRequests.isRefusal(failure, "exists")
-        ? Future.succeededFuture(false)
-        : Future.failedFuture(failure);
-  }
-
-  private Future<SealedFile> seal(Recipient to, FileUpload file, PieceCipher cipher) {
+  private SealedFile seal(Recipient to, FileUpload file, PieceCipher cipher) {
     long size = file.content.size();
     ByteBuffer ids = ByteBuffer.allocate(Slices.count(size) * Hash.LENGTH);
-    return new Pipeline<>(
+    Pipeline<byte[]> pieces =
+        new Pipeline<>(
             IntStream.range(0, Slices.count(size)),
-            index ->
-                compute(
-                    () -> {
-                      file.requireWanted();
-                      return Blake3.hash(cipher.seal(index, file.content.read(index)));
-                    }))
-        .forEach(
-            id -> {
-              long done = Slices.start(ids.put(id).position() / Hash.LENGTH);
-              file.report(Stage.ENCRYPTING, Math.min(size, done));
-              return Future.succeededFuture();
-            })
-        .map(done -> new PieceList(ids.array()))
-        .compose(list -> compute(() -> new SealedFile(to, cipher, list, list.fileId())));
+            index -> FileRequests.compute(client, () -> pieceId(file, cipher, index)));
+    for (int done = 1; pieces.hasNext(); done++) {
+      ids.put(await(pieces.next()));
+      file.report(Stage.ENCRYPTING, Math.min(size, Slices.start(done)));
+    }
+    PieceList list = new PieceList(ids.array());
+    return new SealedFile(to, cipher, list, list.fileId());
   }
 
-  private Future<Void> sendPieces(FileUpload file, SealedFile sealed) {
+  private static byte[] pieceId(FileUpload file, PieceCipher cipher, int index) throws IOException {
+    file.requireWanted();
+    return Blake3.hash(cipher.seal(index, file.content.read(index)));
+  }
+
+  private void sendPieces(FileUpload file, SealedFile sealed) {
     file.sealed = sealed;
-    return new PieceSender(requests(sealed.chat(), sealed.id()), file, sealed).send();
+    await(new PieceSender(requests(sealed.chat(), sealed.id()), file, sealed).send());
   }
 
   /** Throws if a file cannot go with a message to this chat. */
@@ -178,69 +182,38 @@ final class Uploader {
     }
   }
 
-  /** Ends an upload, unless its message is on its way. */
-  Future<Void> cancel(FileUpload file) {
-    synchronized (this) {
-      if (file.isInMessage) {
-        return Future.succeededFuture();
-      }
-      file.isCancelled = true;
+  /** Ends an upload at once, unless its message is on its way. It does not block. */
+  synchronized Optional<SealedFile> cancel(FileUpload file) {
+    if (file.isInMessage) {
+      return Optional.empty();
     }
-    return withdraw(file);
+    file.isCancelled = true;
+    return takeBack(file);
   }
 
-  private Future<Void> withdraw(List<FileUpload> files) {
-    return each(files, this::withdraw);
-  }
-
-  /** A file that is sent again afterwards gets a new key. */
-  private Future<Void> withdraw(FileUpload file) {
+  /** Returns what must be withdrawn. A file that is sent again afterwards gets a new key. */
+  private static Optional<SealedFile> takeBack(FileUpload file) {
     SealedFile sealed = file.sealed;
     if (sealed == null || file.mayBeSent) {
-      return Future.succeededFuture();
+      return Optional.empty();
     }
     file.sealed = null;
-    return withdraw(sealed.chat(), sealed.id());
+    return Optional.of(sealed);
   }
 
   /** Fails only if another attempt may succeed. */
-  Future<Void> withdraw(Recipient chat, Hash id) {
-    return requests(chat, id)
-        .withdraw()
-        .recover(
-            failure ->
-                Retries.isTemporary(failure) || failure instanceof ClosedException
-                    ? Future.failedFuture(failure)
-                    : Future.succeededFuture())
-        .compose(withdrawn -> forget(List.of(id)));
-  }
-
-  private Future<Void> withdrawAbandoned() {
-    return compute(() -> journal.entries(entry -> entry.isAbandoned(client.nowMs())))
-        .compose(old -> each(old, entry -> withdraw(entry.chat(), entry.id())));
-  }
-
-  private Future<Void> forget(List<Hash> ids) {
-    return compute(
-        () -> {
-          journal.remove(ids);
-          return null;
-        });
-  }
-
-  static <T> Future<Void> each(List<T> items, Function<T, Future<Void>> step) {
-    Future<Void> done = Future.succeededFuture();
-    for (T item : items) {
-      done = done.compose(before -> step.apply(item));
+  void withdraw(Recipient chat, Hash id) {
+    try {
+      await(requests(chat, id).withdraw());
+    } catch (RuntimeException e) {
+      if (Retries.isTemporary(e) || e instanceof ClosedException) {
+        throw e;
+      }
     }
-    return done;
+    journal.remove(List.of(id));
   }
 
   private FileRequests requests(Recipient chat, Hash id) {
     return new FileRequests(client, chat, client.address(), id);
-  }
-
-  private <T> Future<T> compute(Callable<T> work) {
-    return FileRequests.compute(client, work);
   }
 }

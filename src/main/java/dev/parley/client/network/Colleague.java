@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 
@@ -11,5 +10,4 @@ import dev.parley.protocol.Role;
  * @param since in Unix milliseconds
  * @param invitedBy who added the person, or made the link; null for the root key
  */
-@Stable
 public record Colleague(Address address, String name, Role role, long since, Address invitedBy) {}

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 
 /**
@@ -8,7 +7,6 @@ import dev.parley.protocol.Address;
  *
  * @param name from the user's verified identity; empty if there is none
  */
-@Stable
 public record Inviter(Address address, String name) {
 
   /** The name with the address, since anybody can choose any name. */

@@ -1,5 +1,7 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
@@ -16,14 +18,14 @@ import dev.parley.crypto.JoinLink.Form;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -46,9 +48,13 @@ final class Joining {
     this.asLink = newcomer.signedBy(linkKey);
   }
 
-  Future<LinkPreview> look() {
+  LinkPreview look() {
     String query = link.form() == Form.GROUP ? "?group=" + link.lead().toHex() : "";
-    return asLink.get("/invitation" + query, this::preview).recover(this::explain);
+    try {
+      return await(asLink.get("/invitation" + query, this::preview));
+    } catch (ApiException e) {
+      throw explained(e);
+    }
   }
 
   /** Takes from the answer only what a link of this form can lead to, and checks the lead. */
@@ -91,39 +97,36 @@ final class Joining {
   /**
    * @param role {@link Role#MEMBER} or {@link Role#NODE}
    */
-  Future<LinkPreview> join(Role role) {
-    return look()
-        .compose(
-            preview -> {
-              if (preview.forNodes() != (role == Role.NODE)) {
-                Reason wrong = preview.forNodes() ? Reason.FOR_NODES : Reason.FOR_PEOPLE;
-                throw new LinkRefusedException(wrong, preview.inviter());
-              }
-              return sign(preview, role)
-                  .compose(this::post)
-                  .recover(this::explain)
-                  .compose(joined -> accept(preview.group(), joined))
-                  .map(preview);
-            });
-  }
-
-  private Future<List<MemberOp>> sign(LinkPreview preview, Role role) {
-    List<MemberOp> ops = new ArrayList<>();
-    Future<?> signed = Future.succeededFuture();
-    for (Destination to :
-        Stream.of(preview.network(), preview.group()).filter(Objects::nonNull).toList()) {
-      signed = signed.compose(before -> add(to, role)).map(ops::add);
+  LinkPreview join(Role role) {
+    LinkPreview preview = look();
+    if (preview.forNodes() != (role == Role.NODE)) {
+      Reason wrong = preview.forNodes() ? Reason.FOR_NODES : Reason.FOR_PEOPLE;
+      throw new LinkRefusedException(wrong, preview.inviter());
     }
-    return signed.map(ops);
+    long joined = post(preview, role);
+    if (preview.group() != null) {
+      accept(preview.group().chat(), joined);
+    }
+    return preview;
   }
 
-  private Future<MemberOp> add(Destination to, Role role) {
+  private MemberOp add(Destination to, Role role) {
     Change add = Change.add(newcomer.key().address(), role);
-    return asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed));
+    return await(asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
   }
 
-  private Future<Long> post(List<MemberOp> ops) {
-    return newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::stamp);
+  private long post(LinkPreview preview, Role role) {
+    try {
+      List<MemberOp> ops =
+          Stream.of(preview.network(), preview.group())
+              .filter(Objects::nonNull)
+              .map(to -> add(to, role))
+              .toList();
+      return await(
+          newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::stamp));
+    } catch (ApiException e) {
+      throw explained(e);
+    }
   }
 
   /** An op is signed for one node, so the link signs again for the node that gets the request. */
@@ -151,27 +154,35 @@ final class Joining {
   }
 
   /** A read position accepts the group, so that it is no message request. */
-  private Future<?> accept(Destination group, long joined) {
-    return group == null || joined == 0
-        ? Future.succeededFuture()
-        // The user is in, whatever happens to this request.
-        : client
-            .markRead(new Recipient.Group(group.chat()), joined)
-            .otherwiseEmpty()
-            .compose(marked -> client.groups().added(group.chat(), client.address()));
+  private void accept(Hash group, long joined) {
+    // An earlier attempt may have lost its answer, and left the group a request.
+    long since = joined != 0 ? joined : joinedEarlier(group);
+    if (since != 0) {
+      // The user is in, whatever happens to this request.
+      await(client.markRead(new Recipient.Group(group), since).otherwiseEmpty());
+    }
+    await(client.groups().added(group, client.address()));
   }
 
-  private <T> Future<T> explain(Throwable failure) {
-    if (failure instanceof ApiException refusal) {
-      if (refusal.code().equals("not_invited")) {
-        throw new LinkRefusedException(Reason.UNKNOWN, inviter(new JsonObject()));
-      } else if (refusal.code().equals("invitation_ended")) {
-        throw AnswerReader.<LinkRefusedException>read(
-            refusal.problem(),
-            json -> new LinkRefusedException(reason(json.getString("reason")), inviter(json)));
-      }
-    }
-    return Future.failedFuture(failure);
+  /** The stamp of the user's join; 0 if the node does not tell it. */
+  private long joinedEarlier(Hash group) {
+    return await(
+        client
+            .groups()
+            .ops(group)
+            .map(ops -> GroupState.of(ops).membership(client.address()).since())
+            .otherwise(0L));
+  }
+
+  private RuntimeException explained(ApiException refusal) {
+    return switch (refusal.code()) {
+      case "not_invited" -> new LinkRefusedException(Reason.UNKNOWN, inviter(new JsonObject()));
+      case "invitation_ended" ->
+          AnswerReader.read(
+              refusal.problem(),
+              json -> new LinkRefusedException(reason(json.getString("reason")), inviter(json)));
+      default -> refusal;
+    };
   }
 
   private static Reason reason(String text) {

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.Locale;
  * @param ended since when it is not live; 0 if it is live, or if that is not known
  * @param joined at most 100 of those who came by it
  */
-@Stable
 public record Link(
     Address address,
     Hash chat,

@@ -1,9 +1,8 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
-import dev.parley.base.Stable;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -16,21 +15,28 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Joins groups and private networks by links, and makes, lists and revokes links. It needs none of
  * a group's ops, so it also works in a group that somebody has flooded. Thread-safe.
  */
-@Stable
 public final class LinkClient {
 
   private final ParleyClient client;
+  private final Procedures procedures;
   private final Lists lists;
   private final LinkMaker maker;
   private final LinkRevoker revoker;
 
-  private LinkClient(ParleyClient client) {
+  private final BiConsumer<LinkPreview.Destination, JoinLink> onJoin;
+
+  private LinkClient(ParleyClient client, BiConsumer<LinkPreview.Destination, JoinLink> onJoin) {
+    this.onJoin = onJoin;
     this.client = client;
+    this.procedures = client.procedures();
     this.lists = new Lists(client);
     this.maker = new LinkMaker(client, lists);
     this.revoker = new LinkRevoker(client, lists);
@@ -38,7 +44,15 @@ public final class LinkClient {
 
   /** Uses the client's key and nodes. A newcomer creates the client for {@link JoinLink#node}. */
   public static LinkClient of(ParleyClient client) {
-    return new LinkClient(client);
+    return new LinkClient(client, (chat, link) -> {});
+  }
+
+  /**
+   * A client that tells a listener of each group or network that the user joins. The listener may
+   * block.
+   */
+  public LinkClient reportingJoins(BiConsumer<LinkPreview.Destination, JoinLink> listener) {
+    return new LinkClient(client, listener);
   }
 
   /**
@@ -46,7 +60,7 @@ public final class LinkClient {
    * LinkRefusedException} if the link is unknown or has ended.
    */
   public Future<LinkPreview> look(JoinLink link) {
-    return new Joining(client, link).look();
+    return procedures.call(() -> new Joining(client, link).look());
   }
 
   /**
@@ -54,13 +68,19 @@ public final class LinkClient {
    * LinkRefusedException} if the link does not let the user in.
    */
   public Future<LinkPreview> join(JoinLink link) {
-    return new Joining(client, link).join(Role.MEMBER);
+    return procedures.call(
+        () -> {
+          LinkPreview joined = new Joining(client, link).join(Role.MEMBER);
+          Stream.of(joined.network(), joined.group())
+              .filter(Objects::nonNull)
+              .forEach(to -> onJoin.accept(to, link));
+          return joined;
+        });
   }
 
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */
-  @Internal
   public Future<LinkPreview> joinAsNode(JoinLink link) {
-    return new Joining(client, link).join(Role.NODE);
+    return procedures.call(() -> new Joining(client, link).join(Role.NODE));
   }
 
   /**
@@ -69,7 +89,7 @@ public final class LinkClient {
    * other nodes.
    */
   public Future<NewLink> forPerson(LinkOptions options) {
-    return maker.forPerson(options, Terms.NONE);
+    return procedures.call(() -> maker.forPerson(options, Terms.NONE));
   }
 
   /**
@@ -78,7 +98,8 @@ public final class LinkClient {
    * {@link NetworkClient#add} after the join.
    */
   public Future<NewLink> forAdmin(Duration lifetime) {
-    return maker.forPerson(new LinkOptions(1, lifetime), Terms.NONE.with(Term.ADMIN));
+    LinkOptions options = new LinkOptions(1, lifetime);
+    return procedures.call(() -> maker.forPerson(options, Terms.NONE.with(Term.ADMIN)));
   }
 
   /**
@@ -86,17 +107,17 @@ public final class LinkClient {
    * the private network, it leads into that too.
    */
   public Future<NewLink> forGroup(Hash group, LinkOptions options) {
-    return maker.forGroup(group, options);
+    return procedures.call(() -> maker.forGroup(group, options));
   }
 
   /** Makes a link into the private network alone. It is for admins. */
   public Future<NewLink> forNetwork(LinkOptions options) {
-    return maker.forNetwork(options, Terms.NONE);
+    return procedures.call(() -> maker.forNetwork(options, Terms.NONE));
   }
 
   /** Makes a link by which another node joins the private network. It is for admins. */
   public Future<NewLink> forNode(LinkOptions options) {
-    return maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES));
+    return procedures.call(() -> maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES)));
   }
 
   /**
@@ -106,18 +127,14 @@ public final class LinkClient {
    * @param chat a group, or {@link Network#id}
    */
   public Future<List<Link>> list(Hash chat) {
-    return lists
-        .links(chat, link -> true)
-        .map(
-            all ->
-                all.stream().sorted(Comparator.comparingLong(Link::created).reversed()).toList());
+    Comparator<Link> newestFirst = Comparator.comparingLong(Link::created).reversed();
+    return procedures.call(
+        () -> lists.links(chat, link -> true).stream().sorted(newestFirst).toList());
   }
 
   /** The secrets of those links that the user has made, on any device, by {@link Link#address}. */
   public Future<Map<Address, JoinLink>> recover(List<Link> links) {
-    return lists
-        .network()
-        .compose(network -> client.compute(() -> recover(network.orElse(null), links)));
+    return procedures.call(() -> recover(lists.network().orElse(null), links));
   }
 
   private Map<Address, JoinLink> recover(Network network, List<Link> links) {
@@ -133,7 +150,7 @@ public final class LinkClient {
    * stay. It may fail with {@link ManyJoinsException}.
    */
   public Future<Void> revoke(Link link) {
-    return revoker.revoke(link, false);
+    return procedures.run(() -> revoker.revoke(link, false));
   }
 
   /**
@@ -141,14 +158,15 @@ public final class LinkClient {
    * the network it reads the roster, and may fail with {@link ManyJoinsException}.
    */
   public Future<Void> throwOut(Link link) {
-    return lists
-        .network()
-        .map(network -> network.filter(Network::isAdmin).orElse(null))
-        .compose(
-            network ->
-                network == null
-                    ? revoker.revoke(link, true)
-                    : new Removal(client, network, link.address()).throwOut(link));
+    return procedures.run(
+        () -> {
+          Network network = lists.network().orElse(null);
+          if (network != null && network.isAdmin()) {
+            new Removal(client, network, link.address()).throwOut(link);
+          } else {
+            revoker.revoke(link, true);
+          }
+        });
   }
 
   /**
@@ -159,6 +177,6 @@ public final class LinkClient {
    * @param chat a group, or {@link Network#id}, of which the user is an admin
    */
   public Future<Void> revokeEnded(Hash chat) {
-    return revoker.revokeEnded(chat);
+    return procedures.run(() -> revoker.revokeEnded(chat));
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.Change;
 import dev.parley.client.ParleyClient;
@@ -11,7 +13,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
-import io.vertx.core.Future;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.Objects;
@@ -34,71 +35,61 @@ final class LinkMaker {
     this.lists = lists;
   }
 
-  Future<NewLink> forPerson(LinkOptions options, Terms more) {
-    return asAdmin().compose(network -> forPerson(network, options, more));
+  NewLink forPerson(LinkOptions options, Terms more) {
+    return forPerson(asAdmin(), options, more);
   }
 
   /** The root key is nobody to talk to, so its link leads to the network alone. */
-  Future<NewLink> forPerson(Network network, LinkOptions options, Terms more) {
+  NewLink forPerson(Network network, LinkOptions options, Terms more) {
     return network.root().equals(client.address())
         ? intoNetwork(network, Form.NETWORK, network.id(), options, more)
         : intoNetwork(network, Form.PERSON, client.address(), options, more);
   }
 
-  Future<NewLink> forNetwork(LinkOptions options, Terms more) {
-    return asAdmin()
-        .compose(network -> intoNetwork(network, Form.NETWORK, network.id(), options, more));
+  NewLink forNetwork(LinkOptions options, Terms more) {
+    Network network = asAdmin();
+    return intoNetwork(network, Form.NETWORK, network.id(), options, more);
   }
 
-  private Future<Network> asAdmin() {
-    return lists
-        .requireNetwork()
-        .map(
-            network -> {
-              if (!network.isAdmin()) {
-                throw new Malformed("only an admin of the network can invite people into it");
-              }
-              return network;
-            });
+  private Network asAdmin() {
+    Network network = lists.requireNetwork();
+    if (!network.isAdmin()) {
+      throw new Malformed("only an admin of the network can invite people into it");
+    }
+    return network;
   }
 
-  private Future<NewLink> intoNetwork(
+  private NewLink intoNetwork(
       Network network, Form form, Bytes to, LinkOptions options, Terms more) {
     NewLink made = derive(network, form, to, options, more);
-    return add(network.id(), made, more).map(made);
+    add(network.id(), made, more);
+    return made;
   }
 
-  Future<NewLink> forGroup(Hash group, LinkOptions options) {
-    return lists
-        .network()
-        .compose(
-            network -> {
-              NewLink made = derive(network.orElse(null), Form.GROUP, group, options, Terms.NONE);
-              return add(group, made, Terms.NONE)
-                  .compose(
-                      added ->
-                          network.isPresent() && network.get().isAdmin()
-                              ? openToNewcomers(network.get(), group, made)
-                              : Future.succeededFuture(made));
-            });
+  NewLink forGroup(Hash group, LinkOptions options) {
+    Network network = lists.network().orElse(null);
+    NewLink made = derive(network, Form.GROUP, group, options, Terms.NONE);
+    add(group, made, Terms.NONE);
+    if (network != null && network.isAdmin()) {
+      openToNewcomers(network, group, made);
+    }
+    return made;
   }
 
-  private Future<NewLink> openToNewcomers(Network network, Hash group, NewLink made) {
-    return add(network.id(), made, Terms.NONE.with(Term.GROUP, group))
-        .map(made)
-        // The user gets no link, so none must be left in the group.
-        .recover(
-            failure ->
-                client
-                    .groups()
-                    .sender()
-                    .send(group, Change.remove(address(made), Role.INVITATION))
-                    .transform(revoked -> Future.failedFuture(failure)));
+  private void openToNewcomers(Network network, Hash group, NewLink made) {
+    try {
+      add(network.id(), made, Terms.NONE.with(Term.GROUP, group));
+    } catch (RuntimeException e) {
+      // The user gets no link, so none must be left in the group.
+      Change revocation = Change.remove(address(made), Role.INVITATION);
+      await(client.groups().sender().send(group, revocation).otherwiseEmpty());
+      throw e;
+    }
   }
 
-  private Future<?> add(Hash chat, NewLink made, Terms more) {
+  private void add(Hash chat, NewLink made, Terms more) {
     Terms terms = more.with(Term.EXPIRES, made.expires()).with(Term.USES, made.uses());
-    return client.groups().sender().send(chat, Change.invite(address(made), terms));
+    await(client.groups().sender().send(chat, Change.invite(address(made), terms)));
   }
 
   private static Address address(NewLink made) {

@@ -1,7 +1,6 @@
 package dev.parley.client.network;
 
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import java.time.Duration;
 
 /**
@@ -10,7 +9,6 @@ import java.time.Duration;
  * @param uses how many may join by it
  * @param lifetime at most ten years
  */
-@Stable
 public record LinkOptions(int uses, Duration lifetime) {
 
   private static final Duration LONGEST = Duration.ofDays(3_650);

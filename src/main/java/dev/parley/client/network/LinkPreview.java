@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.List;
  * @param forNodes whether it lets a node in, and no person
  * @param nodes the network's nodes; empty unless the link is for nodes
  */
-@Stable
 public record LinkPreview(
     Destination network,
     Destination group,

@@ -1,9 +1,13 @@
 package dev.parley.client.network;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A link does not let the user in. The message says why, and whom to ask. */
 @Stable
+@NullMarked
 public final class LinkRefusedException extends RuntimeException {
 
   /** Why the link was refused. */
@@ -40,9 +44,9 @@ public final class LinkRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final Reason reason;
-  private final transient Inviter inviter;
+  private final transient @Nullable Inviter inviter;
 
-  LinkRefusedException(Reason reason, Inviter inviter) {
+  LinkRefusedException(Reason reason, @Nullable Inviter inviter) {
     super(reason.text.formatted(inviter != null ? inviter : unnamed(reason)));
     this.reason = reason;
     this.inviter = inviter;
@@ -57,7 +61,8 @@ public final class LinkRefusedException extends RuntimeException {
   }
 
   /** Who made the link; null if that is not known. */
-  public Inviter inviter() {
+  @Internal
+  public @Nullable Inviter inviter() {
     return inviter;
   }
 }

@@ -1,14 +1,16 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -36,10 +38,9 @@ final class LinkRevoker {
   /**
    * @param throwOut whether all who came by the link are removed too
    */
-  Future<Void> revoke(Link link, boolean throwOut) {
-    return asAdmin(link, throwOut)
-        .compose(done -> lists.network())
-        .compose(network -> revokeIn(otherChat(network.orElse(null), link), link, throwOut));
+  void revoke(Link link, boolean throwOut) {
+    asAdmin(link, throwOut);
+    revokeIn(otherChat(lists.network().orElse(null), link), link, throwOut);
   }
 
   /** The link's group or its network, whichever does not list this entry; null for none. */
@@ -51,42 +52,34 @@ final class LinkRevoker {
   }
 
   /** Revokes the entries of a link in a chat, if that is not null. */
-  Future<Void> revokeIn(Hash chat, Link link, boolean throwOut) {
-    return chat == null
-        ? Future.succeededFuture()
-        : twins(chat, link).compose(twins -> Lists.forEach(twins, twin -> asAdmin(twin, throwOut)));
+  void revokeIn(Hash chat, Link link, boolean throwOut) {
+    if (chat != null) {
+      twins(chat, link).forEach(twin -> asAdmin(twin, throwOut));
+    }
   }
 
   /** The entries of the same link in another chat, as far as the user may see them. */
-  private Future<List<Link>> twins(Hash chat, Link link) {
-    return lists
-        .links(chat, other -> other.address().equals(link.address()))
-        .recover(
-            failure ->
-                failure instanceof ApiException refusal && NOT_IN_GROUP.contains(refusal.code())
-                    ? Future.succeededFuture(List.of())
-                    : Future.failedFuture(failure));
+  private List<Link> twins(Hash chat, Link link) {
+    try {
+      return lists.links(chat, other -> other.address().equals(link.address()));
+    } catch (ApiException e) {
+      if (NOT_IN_GROUP.contains(e.code())) {
+        return List.of();
+      }
+      throw e;
+    }
   }
 
   /** Revokes a link in the chat of its list only. */
-  Future<Void> asAdmin(Link link, boolean throwOut) {
+  private void asAdmin(Link link, boolean throwOut) {
     OpSender sender = client.groups().sender();
     Hash chat = link.chat();
-    if (!throwOut) {
-      return sender.send(chat, removal(link)).mapEmpty();
+    if (throwOut) {
+      ChatKind kind = await(client.groups().members(chat, 1, null)).kind();
+      await(sender.sendAfter(chat, kind, prev(link, lists.ownAdds(chat)), removal(link), true));
+    } else {
+      await(sender.send(chat, removal(link)));
     }
-    return client
-        .groups()
-        .members(chat, 1, null)
-        .compose(
-            group ->
-                lists
-                    .ownAdds(chat)
-                    .compose(
-                        own ->
-                            sender.sendAfter(
-                                chat, group.kind(), prev(link, own), removal(link), true)))
-        .mapEmpty();
   }
 
   private static List<Hash> prev(Link link, List<Hash> ownAdds) {
@@ -100,25 +93,18 @@ final class LinkRevoker {
   /**
    * Revokes the links that have not been live for an hour, in a chat of which the user is admin.
    */
-  Future<Void> revokeEnded(Hash chat) {
+  void revokeEnded(Hash chat) {
     long before = client.nowMs() - GRACE_MS;
-    return lists
-        .links(chat, link -> link.endedBefore(before))
-        .compose(
-            ended ->
-                ended.isEmpty()
-                    ? Future.succeededFuture(ended)
-                    : client.isCatchingUp().map(behind -> behind ? List.<Link>of() : ended))
-        .compose(
-            ended ->
-                Lists.forEach(
-                    ended.subList(0, Math.min(ended.size(), ENDED_AT_ONCE)),
-                    link -> asAdmin(link, false).recover(LinkRevoker::leaveToUser)));
-  }
-
-  private static Future<Void> leaveToUser(Throwable failure) {
-    return failure instanceof ManyJoinsException
-        ? Future.succeededFuture()
-        : Future.failedFuture(failure);
+    List<Link> ended = lists.links(chat, link -> link.endedBefore(before));
+    if (ended.isEmpty() || await(client.isCatchingUp())) {
+      return;
+    }
+    for (Link link : ended.subList(0, Math.min(ended.size(), ENDED_AT_ONCE))) {
+      try {
+        asAdmin(link, false);
+      } catch (ManyJoinsException e) {
+        // The user must decide about this link.
+      }
+    }
   }
 }

@@ -1,8 +1,12 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
+import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.RecordJson;
@@ -13,18 +17,19 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -48,27 +53,27 @@ final class Lists {
   }
 
   /** Empty at a node that is not private. */
-  Future<Optional<Network>> network() {
-    return client
-        .requests()
-        .get("/network", json -> Optional.of(NetworkAnswers.network(json)))
-        .recover(
-            failure ->
-                failure instanceof ApiException refusal && refusal.code().equals("not_found")
-                    ? Future.succeededFuture(Optional.empty())
-                    : Future.failedFuture(failure));
+  Optional<Network> network() {
+    try {
+      return Optional.of(get("/network", NetworkAnswers::network));
+    } catch (ApiException e) {
+      if (e.code().equals("not_found")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
-  Future<Network> requireNetwork() {
-    return network().map(network -> network.orElseThrow(NotPrivateException::new));
+  Network requireNetwork() {
+    return network().orElseThrow(NotPrivateException::new);
   }
 
   /** The ops that make the user an admin or a member. */
-  Future<List<Hash>> ownAdds(Hash chat) {
+  List<Hash> ownAdds(Hash chat) {
     return invitations(chat, 1, null, json -> RecordJson.hashes(json, "own_adds"));
   }
 
-  Future<List<Link>> links(Hash chat, Predicate<Link> wanted) {
+  List<Link> links(Hash chat, Predicate<Link> wanted) {
     return all(after -> invitations(chat, PAGE, after, json -> links(json, chat)), wanted);
   }
 
@@ -80,20 +85,16 @@ final class Lists {
         json.getString("next"));
   }
 
-  private <T> Future<T> invitations(
-      Hash chat, int limit, String after, Function<JsonObject, T> parser) {
-    return client
-        .requests()
-        .get("/groups/" + chat + "/invitations" + SignedRequests.page(limit, after), parser);
+  private <T> T invitations(Hash chat, int limit, String after, Function<JsonObject, T> parser) {
+    return get("/groups/" + chat + "/invitations" + SignedRequests.page(limit, after), parser);
   }
 
-  Future<List<Member>> members(Hash chat, Predicate<Member> wanted) {
+  List<Member> members(Hash chat, Predicate<Member> wanted) {
     return all(
-        after ->
-            client
-                .groups()
-                .members(chat, PAGE, after)
-                .map(page -> new Page<>(page.members(), page.next())),
+        after -> {
+          MemberPage page = await(client.groups().members(chat, PAGE, after));
+          return new Page<>(page.members(), page.next());
+        },
         wanted);
   }
 
@@ -101,41 +102,28 @@ final class Lists {
    * Those of the candidates who are members. The list is ordered by address, so each request starts
    * at the next candidate, and a large group costs at most one request for each of them.
    */
-  Future<Set<Address>> membersAmong(Hash chat, NavigableSet<Address> candidates) {
-    if (candidates.isEmpty()) {
-      return Future.succeededFuture(new HashSet<>());
+  Set<Address> membersAmong(Hash chat, Collection<Address> candidates) {
+    Set<Address> found = new HashSet<>();
+    for (NavigableSet<Address> left = new TreeSet<>(candidates); !left.isEmpty(); ) {
+      int limit = left.size() == 1 ? 1 : PAGE;
+      MemberPage page = await(client.groups().members(chat, limit, cursorBefore(left.first())));
+      List<Address> listed = page.members().stream().map(Member::address).toList();
+      listed.stream().filter(left::contains).forEach(found::add);
+      Address reached =
+          page.next() == null
+              ? left.last()
+              : listed.stream().reduce(left.first(), (a, b) -> a.compareTo(b) < 0 ? b : a);
+      left.headSet(reached, true).clear();
     }
-    Address first = candidates.first();
-    return client
-        .groups()
-        .members(chat, candidates.size() == 1 ? 1 : PAGE, cursorBefore(first))
-        .compose(
-            page -> {
-              List<Address> listed = page.members().stream().map(Member::address).toList();
-              Address reached =
-                  page.next() == null
-                      ? candidates.last()
-                      : listed.stream().reduce(first, (a, b) -> a.compareTo(b) < 0 ? b : a);
-              return membersAmong(chat, new TreeSet<>(candidates.tailSet(reached, false)))
-                  .map(
-                      found -> {
-                        listed.stream().filter(candidates::contains).forEach(found::add);
-                        return found;
-                      });
-            });
+    return found;
   }
 
   /** Who has signed the add that gives a user the present role; empty if the user has none. */
-  Future<Optional<Address>> addedBy(Hash chat, Address user) {
-    return client
-        .groups()
-        .members(chat, 1, cursorBefore(user))
-        .map(
-            page ->
-                page.members().stream()
-                    .filter(member -> member.address().equals(user))
-                    .map(Member::addedBy)
-                    .findAny());
+  Optional<Address> addedBy(Hash chat, Address user) {
+    return await(client.groups().members(chat, 1, cursorBefore(user))).members().stream()
+        .filter(member -> member.address().equals(user))
+        .map(Member::addedBy)
+        .findAny();
   }
 
   private static String cursorBefore(Address address) {
@@ -144,86 +132,67 @@ final class Lists {
   }
 
   /** The groups that these keys have created and that nobody else uses, up to a limit. */
-  Future<List<Hash>> unusedGroups(List<Address> creators) {
+  List<Hash> unusedGroups(List<Address> creators) {
     List<Hash> found = new ArrayList<>();
-    return forEach(
-            creators,
-            creator ->
-                all(
-                    after -> unusedGroups(creator, after, found.size()),
-                    chat -> true,
-                    found,
-                    null,
-                    MAX_PAGES))
-        .map(found);
+    for (Address creator : creators) {
+      forEachPage(after -> unusedGroups(creator, after, found.size()), found::addAll);
+    }
+    return found;
   }
 
-  private Future<Page<Hash>> unusedGroups(Address creator, String after, int found) {
+  private Page<Hash> unusedGroups(Address creator, String after, int found) {
     if (found >= MAX_UNUSED_GROUPS) {
-      return Future.succeededFuture(new Page<>(List.of(), null));
+      return new Page<>(List.of(), null);
     }
     String page = SignedRequests.page(Math.min(PAGE, MAX_UNUSED_GROUPS - found), after);
-    return client
-        .requests()
-        .get(
-            "/network/unused-groups/" + creator + page,
-            json -> new Page<>(NetworkAnswers.groupsOf(json, creator), json.getString("next")));
+    return get(
+        "/network/unused-groups/" + creator + page,
+        json -> new Page<>(NetworkAnswers.groupsOf(json, creator), json.getString("next")));
   }
 
   /** The verified leaves of the roster that name a successor. */
-  Future<List<MemberOp>> successors(Hash network) {
+  List<MemberOp> successors(Hash network) {
     // A key has up to two.
     return all(
         after ->
-            client
-                .requests()
-                .get(
-                    "/network/successors" + SignedRequests.page(PAGE / 2, after),
-                    json ->
-                        new Page<>(AnswerReader.plainOps(json, network), json.getString("next"))),
+            get(
+                "/network/successors" + SignedRequests.page(PAGE / 2, after),
+                json -> new Page<>(AnswerReader.plainOps(json, network), json.getString("next"))),
         op -> GroupOp.of(op).successor() != null);
   }
 
   /** The user's groups and channels. */
-  Future<List<Conversation>> groups() {
+  List<Conversation> groups() {
     return all(
-        after ->
-            client
-                .conversations(PAGE, after)
-                .map(page -> new Page<>(page.conversations(), page.next())),
+        after -> {
+          ConversationPage page = await(client.conversations(PAGE, after));
+          return new Page<>(page.conversations(), page.next());
+        },
         chat -> chat.kind() != ChatKind.DM);
   }
 
-  private static <T> Future<List<T>> all(
-      Function<String, Future<Page<T>>> read, Predicate<T> wanted) {
-    return all(read, wanted, new ArrayList<>(), null, MAX_PAGES);
+  private <T> T get(String path, Function<JsonObject, T> parser) {
+    return await(client.requests().get(path, parser));
   }
 
-  private static <T> Future<List<T>> all(
-      Function<String, Future<Page<T>>> read,
-      Predicate<T> wanted,
-      List<T> found,
-      String after,
-      int pagesLeft) {
-    return read.apply(after == null ? null : URLEncoder.encode(after, StandardCharsets.UTF_8))
-        .compose(
-            page -> {
-              if (page.items().size() > PAGE || page.next() != null && pagesLeft == 1) {
-                throw new UntrustedAnswerException("its list is too long");
-              }
-              page.items().stream().filter(wanted).forEach(found::add);
-              return page.next() == null
-                  ? Future.succeededFuture(found)
-                  : all(read, wanted, found, page.next(), pagesLeft - 1);
-            });
+  private static <T> List<T> all(Function<String, Page<T>> read, Predicate<T> wanted) {
+    List<T> found = new ArrayList<>();
+    forEachPage(read, items -> items.stream().filter(wanted).forEach(found::add));
+    return found;
   }
 
-  /** Runs a task for each item, one after the other, until one fails. */
-  static <T> Future<Void> forEach(List<T> items, Function<T, Future<?>> task) {
-    Future<Void> done = Future.succeededFuture();
-    for (T item : items) {
-      done = done.compose(before -> task.apply(item).mapEmpty());
+  private static <T> void forEachPage(Function<String, Page<T>> read, Consumer<List<T>> use) {
+    String after = null;
+    for (int pages = 1; ; pages++) {
+      Page<T> page = read.apply(after);
+      if (page.items().size() > PAGE || page.next() != null && pages == MAX_PAGES) {
+        throw new UntrustedAnswerException("its list is too long");
+      }
+      use.accept(page.items());
+      if (page.next() == null) {
+        return;
+      }
+      after = URLEncoder.encode(page.next(), StandardCharsets.UTF_8);
     }
-    return done;
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NetworkSettings;
@@ -16,7 +15,6 @@ import java.util.List;
  * @param role the user's
  * @param stored how many bytes the node stores for the user
  */
-@Stable
 public record Network(
     Hash id,
     String name,

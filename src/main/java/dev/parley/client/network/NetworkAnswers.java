@@ -5,8 +5,8 @@ import static dev.parley.client.RecordJson.hash;
 import static dev.parley.client.RecordJson.text;
 
 import dev.parley.client.AnswerReader;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.RecordJson;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -1,13 +1,14 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -25,11 +26,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -38,14 +37,15 @@ import java.util.function.Function;
  * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
  * NotPrivateException}.
  */
-@Stable
 public final class NetworkClient {
 
   private final ParleyClient client;
+  private final Procedures procedures;
   private final Lists lists;
 
   private NetworkClient(ParleyClient client) {
     this.client = client;
+    this.procedures = client.procedures();
     this.lists = new Lists(client);
   }
 
@@ -56,35 +56,34 @@ public final class NetworkClient {
 
   /** The network with its settings and nodes; empty if the node is local or open. */
   public Future<Optional<Network>> find() {
-    return lists.network();
+    return procedures.call(lists::network);
   }
 
   /** The same for a program that needs a private network. */
   public Future<Network> get() {
-    return lists.requireNetwork();
+    return procedures.call(lists::requireNetwork);
   }
 
   /** The nodes at which the client can go on, with their peer ids. It works at any node. */
-  @Internal
   public Future<Map<URI, NodeId>> fallbacks() {
+    return procedures.call(this::findFallbacks);
+  }
+
+  private Map<URI, NodeId> findFallbacks() {
+    List<NetworkNode> nodes =
+        lists
+            .network()
+            .map(Network::nodes)
+            .orElseGet(() -> NetworkAnswers.otherNodes(await(client.status())));
     NodeList own = client.requests().nodes();
-    return find()
-        .compose(
-            network ->
-                network.isPresent()
-                    ? Future.succeededFuture(network.get().nodes())
-                    : client.status().map(NetworkAnswers::otherNodes))
-        .map(
-            nodes -> {
-              Map<URI, NodeId> usable = new LinkedHashMap<>();
-              nodes.stream()
-                  .filter(node -> node.url() != null && node.peerId() != null)
-                  .filter(node -> !node.isThis() || own.isAtLearnedNode())
-                  .filter(node -> isHttps(node.url()) || !isHttps(own.given().get(0)))
-                  .limit(NodeList.MAX_NODES)
-                  .forEach(node -> usable.put(node.url(), node.peerId()));
-              return usable;
-            });
+    Map<URI, NodeId> usable = new LinkedHashMap<>();
+    nodes.stream()
+        .filter(node -> node.url() != null && node.peerId() != null)
+        .filter(node -> !node.isThis() || own.isAtLearnedNode())
+        .filter(node -> isHttps(node.url()) || !isHttps(own.given().get(0)))
+        .limit(NodeList.MAX_NODES)
+        .forEach(node -> usable.put(node.url(), node.peerId()));
+    return usable;
   }
 
   private static boolean isHttps(URI url) {
@@ -93,20 +92,14 @@ public final class NetworkClient {
 
   /** All people of the network, with their names, ordered by address. */
   public Future<List<Colleague>> colleagues() {
-    return get()
-        .compose(
-            network ->
-                lists
-                    .members(network.id(), member -> !member.address().equals(network.root()))
-                    .compose(
-                        members ->
-                            client
-                                .identities(members.stream().map(Member::address).toList())
-                                .map(identities -> colleagues(network, members, identities))));
+    return procedures.call(() -> colleagues(lists.requireNetwork()));
   }
 
-  private static List<Colleague> colleagues(
-      Network network, List<Member> members, Map<Address, Identity> identities) {
+  private List<Colleague> colleagues(Network network) {
+    List<Member> members =
+        lists.members(network.id(), member -> !member.address().equals(network.root()));
+    Map<Address, Identity> identities =
+        await(client.identities(members.stream().map(Member::address).toList()));
     return members.stream()
         .map(
             member ->
@@ -120,47 +113,39 @@ public final class NetworkClient {
   }
 
   /** The verified names of those users who have one. It works at a node of any kind. */
-  @Internal
   public Future<Map<Address, String>> names(Collection<Address> users) {
-    return client
-        .identities(users)
-        .map(
-            identities -> {
-              Map<Address, String> names = new TreeMap<>();
-              identities.forEach((user, one) -> names.put(user, NetworkAnswers.name(one)));
-              names.values().removeIf(String::isEmpty);
-              return names;
-            });
+    return procedures.call(() -> namesOf(users));
+  }
+
+  private Map<Address, String> namesOf(Collection<Address> users) {
+    Map<Address, String> names = new TreeMap<>();
+    await(client.identities(users))
+        .forEach((user, one) -> names.put(user, NetworkAnswers.name(one)));
+    names.values().removeIf(String::isEmpty);
+    return names;
   }
 
   /** The names of the former members who store the most at the node. It is for admins. */
-  @Internal
   public Future<Map<Address, String>> formerNames() {
-    return client
-        .requests()
-        .get("/network/storage?limit=10000&standing=former", NetworkAnswers::storage)
-        .compose(
-            usage -> names(usage.authors().stream().map(StorageUsage.Author::address).toList()));
+    return procedures.call(
+        () -> {
+          String path = "/network/storage?limit=10000&standing=former";
+          StorageUsage usage = await(client.requests().get(path, NetworkAnswers::storage));
+          return namesOf(usage.authors().stream().map(StorageUsage.Author::address).toList());
+        });
   }
 
   /** Whether a key is an admin or a member of the network. */
-  @Internal
   public Future<Boolean> isPerson(Address address) {
-    return get()
-        .compose(network -> lists.membersAmong(network.id(), new TreeSet<>(Set.of(address))))
-        .map(found -> !found.isEmpty());
+    return procedures.call(
+        () -> !lists.membersAmong(lists.requireNetwork().id(), Set.of(address)).isEmpty());
   }
 
   /** Those of the keys who are people of the network; none at a local or open node. */
-  @Internal
   public Future<Set<Address>> peopleAmong(Collection<Address> keys) {
-    NavigableSet<Address> sorted = new TreeSet<>(keys);
-    return find()
-        .compose(
-            network ->
-                network.isEmpty()
-                    ? Future.succeededFuture(Set.of())
-                    : lists.membersAmong(network.get().id(), sorted));
+    List<Address> copy = List.copyOf(keys);
+    return procedures.call(
+        () -> lists.network().map(it -> lists.membersAmong(it.id(), copy)).orElse(Set.of()));
   }
 
   /** Adds a person or a node without a link, or gives a person another role. */
@@ -175,22 +160,21 @@ public final class NetworkClient {
    * {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
-    return removal(address).compose(Removal::withLink);
+    return procedures.call(() -> removal(address).withLink());
   }
 
   /** The same, but the link that a person came by stays, and so do all other nodes. */
   public Future<Receipt> removeAlone(Address address) {
-    return removal(address).compose(Removal::alone);
+    return procedures.call(() -> removal(address).alone());
   }
 
   /** What {@link #remove} would take along: the links of a person, or the other nodes of a node. */
-  @Internal
   public Future<List<Address>> takenAlong(Address address) {
-    return removal(address).compose(Removal::takenAlong);
+    return procedures.call(() -> removal(address).takenAlong());
   }
 
-  private Future<Removal> removal(Address address) {
-    return get().map(network -> new Removal(client, network, address));
+  private Removal removal(Address address) {
+    return new Removal(client, lists.requireNetwork(), address);
   }
 
   /**
@@ -200,19 +184,17 @@ public final class NetworkClient {
    * {@link LinkClient#forAdmin}. See {@link #letInBy} for whom a thief may have invited.
    */
   public Future<NewLink> replace(Address old) {
-    return removal(old).compose(Removal::replace);
+    return procedures.call(() -> removal(old).replace());
   }
 
   /** The people who are in as successors of a key, or of its successors. */
-  @Internal
   public Future<Set<Address>> successorsOf(Address old) {
-    return removal(old).compose(Removal::successors);
+    return procedures.call(() -> removal(old).successors());
   }
 
   /** The verified leaves that name a successor. The list of the roster's ops may lack some. */
-  @Internal
   public Future<List<MemberOp>> leavesWithSuccessor(Hash network) {
-    return lists.successors(network);
+    return procedures.call(() -> lists.successors(network));
   }
 
   /**
@@ -220,12 +202,12 @@ public final class NetworkClient {
    * user is left out.
    */
   public Future<List<Address>> letInBy(Address address) {
-    return removal(address).compose(Removal::letIn);
+    return procedures.call(() -> removal(address).letIn());
   }
 
   /** Removes a person, node or link, and the people of {@link #letInBy}, whom it returns. */
   public Future<List<Address>> throwOut(Address address) {
-    return removal(address).compose(Removal::throwOut);
+    return procedures.call(() -> removal(address).throwOut());
   }
 
   /** Gives the network another name. */
@@ -258,8 +240,11 @@ public final class NetworkClient {
   }
 
   private Future<Receipt> send(Function<Network, Change> change) {
-    return get()
-        .compose(network -> client.groups().sender().send(network.id(), change.apply(network)));
+    return procedures.call(
+        () -> {
+          Network network = lists.requireNetwork();
+          return await(client.groups().sender().send(network.id(), change.apply(network)));
+        });
   }
 
   /**
@@ -280,14 +265,12 @@ public final class NetworkClient {
     if (purge.isEmpty()) {
       return Future.failedFuture(new Malformed("a purge must name something"));
     }
-    return get()
-        .compose(
-            network ->
-                lists
-                    .unusedGroups(purge.authors())
-                    .map(
-                        unused ->
-                            purge.withChats(unused).split().stream().map(Change::purge).toList())
-                    .compose(ops -> client.groups().sender().sendAll(network.id(), ops)));
+    return procedures.call(
+        () -> {
+          Network network = lists.requireNetwork();
+          Purge whole = purge.withChats(lists.unusedGroups(purge.authors()));
+          List<Change> ops = whole.split().stream().map(Change::purge).toList();
+          return await(client.groups().sender().sendAll(network.id(), ops));
+        });
   }
 }

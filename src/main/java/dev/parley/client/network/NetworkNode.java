@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import java.net.URI;
@@ -17,7 +16,6 @@ import java.util.List;
  * @param isThis whether it is the node that was asked
  * @param lastSeen in Unix milliseconds, 0 if never
  */
-@Stable
 public record NetworkNode(
     Address address,
     NodeId peerId,

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 
 /**
@@ -9,5 +8,4 @@ import dev.parley.protocol.Address;
  * @param confirmedBy the admin who says so. If it is null, only the old key does, and that may be
  *     in the hands of a thief
  */
-@Stable
 public record NewKey(Address old, Address key, Address confirmedBy) {}

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
 
 /**
@@ -12,6 +11,5 @@ import dev.parley.crypto.JoinLink;
  *     already, because the user is no admin of the network
  * @param forAdmin whether the newcomer is to become an admin
  */
-@Stable
 public record NewLink(
     JoinLink link, long expires, int uses, boolean membersOnly, boolean forAdmin) {}

@@ -25,22 +25,24 @@ public final class OwnGroups {
 
   /** Also those that the user has not accepted. */
   public Future<List<Conversation>> all() {
-    return lists.groups();
+    return client.procedures().call(lists::groups);
   }
 
   public Future<Boolean> isAdmin(Hash group) {
-    return lists.members(group, this::isUserAsAdmin).map(found -> !found.isEmpty());
+    return client.procedures().call(() -> !lists.members(group, this::isUserAsAdmin).isEmpty());
   }
 
   /** Those of the people who are in a group; nobody if the user is no admin there. */
   public Future<List<Address>> removable(Hash group, Set<Address> people) {
-    return lists
-        .members(group, member -> isUserAsAdmin(member) || people.contains(member.address()))
-        .map(
-            found ->
-                found.stream().noneMatch(this::isUserAsAdmin)
-                    ? List.of()
-                    : found.stream().map(Member::address).filter(people::contains).toList());
+    return client.procedures().call(() -> findRemovable(group, people));
+  }
+
+  private List<Address> findRemovable(Hash group, Set<Address> people) {
+    List<Member> found =
+        lists.members(group, member -> isUserAsAdmin(member) || people.contains(member.address()));
+    return found.stream().noneMatch(this::isUserAsAdmin)
+        ? List.of()
+        : found.stream().map(Member::address).filter(people::contains).toList();
   }
 
   private boolean isUserAsAdmin(Member member) {

@@ -1,7 +1,6 @@
 package dev.parley.client.network;
 
 import dev.parley.base.Chunks;
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.FileRef;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  * @param authors what these keys have written until now
  * @param strangers the same for all keys that were never in the network
  */
-@Stable
 public record Purge(
     List<Hash> messages, List<Hash> chats, List<Address> authors, boolean strangers) {
 

@@ -1,5 +1,7 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
@@ -18,7 +20,6 @@ import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
-import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,9 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Removes a person, a node or a link from the roster, and what must go with it. */
@@ -50,7 +50,7 @@ final class Removal {
   private final OpSender sender;
 
   /** The ops of the roster that were read so far. A later step downloads only the new ones. */
-  private volatile History read = History.NONE;
+  private History read = History.NONE;
 
   Removal(ParleyClient client, Network network, Address target) {
     this.client = client;
@@ -62,60 +62,61 @@ final class Removal {
   }
 
   /** Removes only the target. A node's link ends too, since the node keeps its key. */
-  Future<Receipt> alone() {
-    return network.hasNode(target)
-        ? revokeOwnLinks().compose(done -> removeNode(target))
-        : successors().compose(this::removeInPlaceOfTarget);
+  Receipt alone() {
+    if (network.hasNode(target)) {
+      revokeOwnLinks();
+      return removeNode(target);
+    }
+    // A key that has named a successor is out already.
+    Set<Address> successors = successors();
+    List<Address> keys = successors.isEmpty() ? List.of(target) : List.copyOf(successors);
+    Receipt first = remove(keys.get(0));
+    keys.subList(1, keys.size()).forEach(this::remove);
+    return first;
   }
 
-  Future<Receipt> withLink() {
-    return revokeOwnLinks()
-        .compose(done -> otherNodes())
-        .compose(
-            others ->
-                alone().compose(receipt -> Lists.forEach(others, this::removeNode).map(receipt)));
+  Receipt withLink() {
+    revokeOwnLinks();
+    List<Address> others = otherNodes();
+    Receipt receipt = alone();
+    others.forEach(this::removeNode);
+    return receipt;
   }
 
-  Future<List<Address>> takenAlong() {
-    return network.hasNode(target)
-        ? otherNodes()
-        : ownLinks().map(links -> links.stream().map(Link::address).toList());
+  List<Address> takenAlong() {
+    return network.hasNode(target) ? otherNodes() : ownLinks().stream().map(Link::address).toList();
   }
 
-  private Future<Void> revokeOwnLinks() {
-    return ownLinks().compose(links -> Lists.forEach(links, link -> revoker.revoke(link, false)));
+  private void revokeOwnLinks() {
+    ownLinks().forEach(link -> revoker.revoke(link, false));
   }
 
   /** The links that the target came by, and that it could use again. Who leaves ends none. */
-  private Future<List<Link>> ownLinks() {
+  private List<Link> ownLinks() {
     if (network.hasNode(target)) {
-      return orNoneIfFlooded(fromRoster((ops, roster) -> linksOfNode(roster)))
-          .compose(
-              used ->
-                  links(
-                      link ->
-                          used.contains(link.address())
-                              || link.forNodes() && link.joined().contains(target)));
+      List<Address> used = orNoneIfFlooded(() -> linksOfNode(GroupState.of(rosterOps())));
+      return links(
+          link ->
+              used.contains(link.address()) || link.forNodes() && link.joined().contains(target));
     } else if (isSelf()) {
-      return Future.succeededFuture(List.of());
+      return List.of();
     }
-    Future<Optional<Address>> addedBy = lists.addedBy(network.id(), target);
-    Future<KeyChanges> changes = keyChanges();
+    Optional<Address> addedBy = lists.addedBy(network.id(), target);
+    KeyChanges changes = keyChanges();
     // A link lists only some of its joins, and the list of members has only the present role.
     Predicate<Link> cameBy =
         link ->
             link.joined().contains(target)
-                || changes.result().followers(link.joined()).contains(target)
-                || addedBy.result().equals(Optional.of(link.address()));
-    return Future.all(addedBy, changes)
-        .compose(read -> links(cameBy.and(link -> link.state() == Link.State.LIVE)));
+                || changes.followers(link.joined()).contains(target)
+                || addedBy.equals(Optional.of(link.address()));
+    return links(cameBy.and(link -> link.state() == Link.State.LIVE));
   }
 
   /** The nodes that are in only by a link of the target, which may have signed their joins. */
-  private Future<List<Address>> otherNodes() {
+  private List<Address> otherNodes() {
     return network.hasNode(target)
-        ? orNoneIfFlooded(fromRoster(this::otherNodes))
-        : Future.succeededFuture(List.of());
+        ? orNoneIfFlooded(() -> otherNodes(GroupState.of(rosterOps())))
+        : List.of();
   }
 
   private List<Address> linksOfNode(GroupState roster) {
@@ -129,7 +130,7 @@ final class Removal {
         .toList();
   }
 
-  private List<Address> otherNodes(List<MemberOp> ops, GroupState roster) {
+  private List<Address> otherNodes(GroupState roster) {
     Map<Address, Set<Address>> addedBy = new TreeMap<>();
     Set<Address> links = new HashSet<>(linksOfNode(roster));
     for (LimitedAdd add : roster.limited().values()) {
@@ -142,52 +143,41 @@ final class Removal {
         .toList();
   }
 
-  /** A key that has named a successor is out already. */
-  private Future<Receipt> removeInPlaceOfTarget(Set<Address> successors) {
-    List<Address> keys = successors.isEmpty() ? List.of(target) : List.copyOf(successors);
-    return remove(keys.get(0))
-        .compose(first -> Lists.forEach(keys.subList(1, keys.size()), this::remove).map(first));
-  }
-
   /**
    * The target's successors who are in now. It needs only their leaves, and not the whole roster.
    */
-  Future<Set<Address>> successors() {
-    return keyChanges()
-        .map(changes -> new TreeSet<>(changes.followers(List.of(target))))
-        .compose(keys -> lists.membersAmong(network.id(), keys));
+  Set<Address> successors() {
+    return lists.membersAmong(network.id(), keyChanges().followers(List.of(target)));
   }
 
-  private Future<KeyChanges> keyChanges() {
-    return orNoneIfFlooded(lists.successors(network.id()))
-        .compose(leaves -> client.compute(() -> KeyChanges.of(leaves)));
+  private KeyChanges keyChanges() {
+    return KeyChanges.of(orNoneIfFlooded(() -> lists.successors(network.id())));
   }
 
   /** Removes the target and all keys that have followed it, and makes a link for its owner. */
-  Future<NewLink> replace() {
+  NewLink replace() {
     if (target.equals(network.root()) || isSelf()) {
-      return Future.failedFuture(
-          new Malformed("neither your own key nor the root key can be replaced by a link"));
+      throw new Malformed("neither your own key nor the root key can be replaced by a link");
     }
+    KeyChanges changes = lockOut();
     Terms terms = Terms.NONE.with(Term.REPLACES, target);
-    return lockOut(ROUNDS)
-        .map(changes -> changes.wasAdmin(target) ? terms.with(Term.ADMIN) : terms)
-        .compose(all -> new LinkMaker(client, lists).forPerson(network, LinkOptions.PERSON, all));
+    Terms all = changes.wasAdmin(target) ? terms.with(Term.ADMIN) : terms;
+    return new LinkMaker(client, lists).forPerson(network, LinkOptions.PERSON, all);
   }
 
   /** A thief can name a successor between the reading and the removal, so it reads again. */
-  private Future<KeyChanges> lockOut(int rounds) {
-    return fromRoster(KeyChanges::of)
-        .compose(
-            changes -> {
-              List<Address> keys = listedKeys(changes);
-              if (keys.isEmpty()) {
-                return Future.succeededFuture(changes);
-              } else if (rounds == 0) {
-                throw new Malformed(keys.get(0) + " is still in the network: try again");
-              }
-              return Lists.forEach(keys, this::removeIfIn).compose(done -> lockOut(rounds - 1));
-            });
+  private KeyChanges lockOut() {
+    for (int round = 0; ; round++) {
+      List<MemberOp> ops = rosterOps();
+      KeyChanges changes = KeyChanges.of(ops, GroupState.of(ops));
+      List<Address> keys = listedKeys(changes);
+      if (keys.isEmpty()) {
+        return changes;
+      } else if (round == ROUNDS) {
+        throw new Malformed(keys.get(0) + " is still in the network: try again");
+      }
+      keys.forEach(this::removeIfIn);
+    }
   }
 
   private List<Address> listedKeys(KeyChanges changes) {
@@ -203,32 +193,26 @@ final class Removal {
         .filter(key -> !key.equals(client.address()) && !key.equals(network.root()));
   }
 
-  /** Computes something from the verified ops of the roster. */
-  private <T> Future<T> fromRoster(BiFunction<List<MemberOp>, GroupState, T> compute) {
-    return client
-        .groups()
-        .history(network.id(), read)
-        .map(history -> read = history)
-        .compose(history -> lists.successors(network.id()).map(history::with))
-        .map(history -> history.requireComplete().ops())
-        .compose(ops -> client.compute(() -> compute.apply(ops, GroupState.of(ops))));
+  /** The verified ops of the roster. */
+  private List<MemberOp> rosterOps() {
+    read = await(client.groups().history(network.id(), read));
+    return read.with(lists.successors(network.id())).requireComplete().ops();
   }
 
-  private Future<?> removeIfIn(Address key) {
-    return remove(key)
-        .recover(
-            failure ->
-                failure instanceof ApiException refusal && refusal.code().equals("not_found")
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(failure));
+  private void removeIfIn(Address key) {
+    try {
+      remove(key);
+    } catch (ApiException e) {
+      if (!e.code().equals("not_found")) {
+        throw e;
+      }
+    }
   }
 
   /** The people whom the target has let in, and their new keys. */
-  Future<List<Address>> letIn() {
-    return fromRoster(this::letIn);
-  }
-
-  private List<Address> letIn(List<MemberOp> ops, GroupState roster) {
+  List<Address> letIn() {
+    List<MemberOp> ops = rosterOps();
+    GroupState roster = GroupState.of(ops);
     KeyChanges changes = KeyChanges.of(ops, roster);
     Set<Address> inviters = new HashSet<>(Set.of(target));
     withFollowers(List.of(target), changes).forEach(inviters::add);
@@ -265,39 +249,41 @@ final class Removal {
    *
    * @return the people who were removed with the target
    */
-  Future<List<Address>> throwOut() {
-    Set<Address> people = new LinkedHashSet<>();
-    Future<List<Address>> letIn = letIn();
-    return orNoneIfFlooded(letIn)
-        .compose(
-            found -> {
-              people.addAll(found);
-              boolean areFew = letIn.succeeded() && found.size() <= FEW;
-              return Lists.forEach(areFew ? found : List.of(), this::removeIfIn)
-                  .compose(done -> endLinks(!areFew));
-            })
-        .compose(done -> isSelf() ? Future.succeededFuture() : removeIfIn(target))
-        .compose(done -> letIn().map(people::addAll))
-        .compose(read -> lists.membersAmong(network.id(), new TreeSet<>(people)))
-        .compose(in -> Lists.forEach(people.stream().filter(in::contains).toList(), this::remove))
-        // A user who leaves can only go last.
-        .compose(done -> isSelf() ? remove(target) : Future.succeededFuture())
-        .map(done -> List.copyOf(people));
+  List<Address> throwOut() {
+    Optional<List<Address>> found = unlessFlooded(this::letIn);
+    Set<Address> people = new LinkedHashSet<>(found.orElse(List.of()));
+    boolean areFew = found.isPresent() && found.get().size() <= FEW;
+    if (areFew) {
+      people.forEach(this::removeIfIn);
+    }
+    endLinks(!areFew);
+    if (!isSelf()) {
+      removeIfIn(target);
+    }
+    people.addAll(letIn());
+    Set<Address> stillIn = lists.membersAmong(network.id(), people);
+    people.stream().filter(stillIn::contains).forEach(this::remove);
+    // A user who leaves can only go last.
+    if (isSelf()) {
+      remove(target);
+    }
+    return List.copyOf(people);
   }
 
   /** The target is this link. In its group all joins become void. */
-  Future<Void> throwOut(Link link) {
-    Hash group = link.chat().equals(network.id()) ? link.group() : link.chat();
-    return revoker.revokeIn(group, link, true).compose(done -> throwOut().mapEmpty());
+  void throwOut(Link link) {
+    revoker.revokeIn(link.chat().equals(network.id()) ? link.group() : link.chat(), link, true);
+    throwOut();
   }
 
-  private Future<Void> endLinks(boolean voidJoins) {
-    return revokeOwnLinks()
-        .compose(done -> network.hasNode(target) ? voidNodes() : Future.succeededFuture())
-        .compose(done -> links(this::isOfTarget))
-        .compose(
-            links ->
-                Lists.forEach(links, link -> revoker.revoke(link, voidJoins || link.forNodes())));
+  private void endLinks(boolean voidJoins) {
+    revokeOwnLinks();
+    if (network.hasNode(target)) {
+      List<Address> others = otherNodes();
+      voidNode(target);
+      others.forEach(this::voidNode);
+    }
+    links(this::isOfTarget).forEach(link -> revoker.revoke(link, voidJoins || link.forNodes()));
   }
 
   private boolean isSelf() {
@@ -308,42 +294,44 @@ final class Removal {
     return List.of(link.address(), link.maker(), link.author()).contains(target);
   }
 
-  private Future<Void> voidNodes() {
-    return otherNodes()
-        .compose(others -> voidNode(target).compose(done -> Lists.forEach(others, this::voidNode)));
-  }
-
   /**
    * The removal must be after the node's own join. The revocation of its link makes the heads so.
    */
-  private Future<?> voidNode(Address node) {
-    return sender
-        .sendVoiding(network.id(), Change.remove(node, Role.NODE))
-        .compose(done -> lists.requireNetwork())
-        // It has a further add that the heads were not after.
-        .compose(after -> after.hasNode(node) ? removeNode(node) : Future.succeededFuture());
+  private void voidNode(Address node) {
+    await(sender.sendVoiding(network.id(), Change.remove(node, Role.NODE)));
+    if (lists.requireNetwork().hasNode(node)) {
+      // It has a further add that the heads were not after.
+      removeNode(node);
+    }
   }
 
-  private Future<Receipt> removeNode(Address node) {
-    return sender.send(network.id(), Change.remove(node, Role.NODE));
+  private Receipt removeNode(Address node) {
+    return await(sender.send(network.id(), Change.remove(node, Role.NODE)));
   }
 
-  private Future<List<Link>> links(Predicate<Link> wanted) {
-    return orNoneIfFlooded(lists.links(network.id(), wanted));
+  private List<Link> links(Predicate<Link> wanted) {
+    return orNoneIfFlooded(() -> lists.links(network.id(), wanted));
+  }
+
+  private static <T> List<T> orNoneIfFlooded(Supplier<List<T>> read) {
+    return unlessFlooded(read).orElse(List.of());
   }
 
   /** A node that has signed more than a client can read must still be removable. */
-  private static <T> Future<List<T>> orNoneIfFlooded(Future<List<T>> list) {
-    return list.recover(
-        failure ->
-            failure instanceof UntrustedAnswerException
-                    || failure instanceof ApiException refusal
-                        && refusal.code().equals("group_frozen")
-                ? Future.succeededFuture(List.of())
-                : Future.failedFuture(failure));
+  private static <T> Optional<T> unlessFlooded(Supplier<T> read) {
+    try {
+      return Optional.of(read.get());
+    } catch (UntrustedAnswerException e) {
+      return Optional.empty();
+    } catch (ApiException e) {
+      if (e.code().equals("group_frozen")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
-  private Future<Receipt> remove(Address person) {
-    return sender.send(network.id(), Change.remove(person, Role.MEMBER));
+  private Receipt remove(Address person) {
+    return await(sender.send(network.id(), Change.remove(person, Role.MEMBER)));
   }
 }

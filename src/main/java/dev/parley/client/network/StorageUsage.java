@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.List;
  * @param strangers the bytes of keys that were never in the network
  * @param authors the largest first
  */
-@Stable
 public record StorageUsage(long total, long strangers, List<Author> authors, List<Peer> peers) {
 
   /**

@@ -2,20 +2,20 @@ package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.ForwardingDuplex;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
 /** Counts the bytes of a link. */
-final class CountedLink implements Link, ForwardingDuplex {
+final class CountedLink implements RawConnection, ForwardingDuplex {
 
-  private final Link link;
+  private final RawConnection link;
   private final HostCounters counters;
   private long allowed;
   private Runnable exceeded;
 
-  CountedLink(Link link, HostCounters counters) {
+  CountedLink(RawConnection link, HostCounters counters) {
     this.link = link;
     this.counters = counters;
   }

@@ -2,10 +2,10 @@ package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.host.Upgrader.Upgraded;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,9 +27,9 @@ final class Dial {
   /** Opens and upgrades links, and is notified of the results. */
   interface Attempts {
 
-    Future<Link> link(Multiaddr address, long timeoutMillis);
+    Future<RawConnection> link(Multiaddr address, long timeoutMillis);
 
-    Future<Upgraded> upgrade(Link link, PeerId expected, long timeoutMillis);
+    Future<Upgraded> upgrade(RawConnection link, PeerId expected, long timeoutMillis);
 
     void reached(Multiaddr address, Upgraded upgraded);
 
@@ -44,7 +44,7 @@ final class Dial {
   private final long staggerMillis;
   private final Deque<Multiaddr> untried = new ArrayDeque<>();
   private final Set<Multiaddr> tried = new LinkedHashSet<>();
-  private final Set<Link> upgrading = new LinkedHashSet<>();
+  private final Set<RawConnection> upgrading = new LinkedHashSet<>();
   private final Promise<Upgraded> promise = Promise.promise();
   private Loop.Timer timeout;
   private Loop.Timer stagger;
@@ -111,7 +111,7 @@ final class Dial {
     stagger = loop.schedule(millis, this::next);
   }
 
-  private Future<Upgraded> upgrade(Link link) {
+  private Future<Upgraded> upgrade(RawConnection link) {
     if (promise.future().isComplete()) {
       link.close(null);
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "another address was faster"));

@@ -5,10 +5,10 @@ import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.DialOptions;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.host.Upgrader.Upgraded;
 import io.vertx.core.Future;
@@ -198,12 +198,12 @@ final class Dialer implements Dial.Attempts {
   }
 
   @Override
-  public Future<Link> link(Multiaddr address, long timeoutMillis) {
+  public Future<RawConnection> link(Multiaddr address, long timeoutMillis) {
     return transport.dial(address, timeoutMillis);
   }
 
   @Override
-  public Future<Upgraded> upgrade(Link link, PeerId expected, long timeoutMillis) {
+  public Future<Upgraded> upgrade(RawConnection link, PeerId expected, long timeoutMillis) {
     Multiaddr remote = link.remoteAddress();
     if (!gater.allows(remote)) {
       link.close(null);

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.host;
 
+import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.DialOptions;
 import dev.parley.libp2p.IpNetwork;
@@ -25,14 +26,15 @@ final class FailedDials {
   private record Failures(int count, long last) {}
 
   private final Loop loop;
-  private final Backoff<PeerId> peers;
-  private final Backoff<Multiaddr> addresses;
+  private final DialPauses<PeerId> peers;
+  private final DialPauses<Multiaddr> addresses;
   private final Map<IpNetwork, Failures> machines = new BoundedMap<>(MAX_MACHINES);
 
   FailedDials(Loop loop, DialOptions options) {
     this.loop = loop;
-    peers = new Backoff<>(loop, options.firstBackoffMillis(), options.longestBackoffMillis());
-    addresses = new Backoff<>(loop, options.firstBackoffMillis(), options.longestBackoffMillis());
+    Backoff backoff = new Backoff(options.firstBackoffMillis(), options.longestBackoffMillis());
+    peers = new DialPauses<>(loop, backoff);
+    addresses = new DialPauses<>(loop, backoff);
   }
 
   /** Milliseconds until a peer may be dialled again; 0 if it may be now. */

@@ -3,9 +3,9 @@ package dev.parley.libp2p.host;
 import dev.parley.libp2p.HostStats.Refusal;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.Transport.Listener;
 import io.vertx.core.Future;
@@ -45,7 +45,7 @@ final class InboundConnections {
   private final List<Listener> listeners = new ArrayList<>();
 
   /** Links in their handshake, with the end of the time that they always have. */
-  private final Map<Link, Long> upgrading = new LinkedHashMap<>();
+  private final Map<RawConnection, Long> upgrading = new LinkedHashMap<>();
 
   private Loop.Timer hurry;
   private boolean closed;
@@ -79,7 +79,7 @@ final class InboundConnections {
     return promise.future();
   }
 
-  <T extends Listener> T add(Function<Consumer<Link>, T> open) {
+  <T extends Listener> T add(Function<Consumer<RawConnection>, T> open) {
     T listener = open.apply(this::accept);
     listeners.add(listener);
     return listener;
@@ -96,7 +96,7 @@ final class InboundConnections {
     return upgrading.size();
   }
 
-  private void accept(Link accepted) {
+  private void accept(RawConnection accepted) {
     Multiaddr remote = accepted.remoteAddress();
     if (closed) {
       accepted.close(null);
@@ -144,7 +144,7 @@ final class InboundConnections {
         : Refusal.HANDSHAKE;
   }
 
-  private void done(Link link) {
+  private void done(RawConnection link) {
     upgrading.remove(link);
     if (hurry != null && !isFull()) {
       hurry.cancel();
@@ -176,17 +176,17 @@ final class InboundConnections {
     }
   }
 
-  private Map.Entry<Link, Long> slowest() {
+  private Map.Entry<RawConnection, Long> slowest() {
     return Collections.min(upgrading.entrySet(), Map.Entry.comparingByValue());
   }
 
   /** Ends the oldest handshake if its time is over. */
   private boolean dropSlowest() {
-    Map.Entry<Link, Long> slowest = slowest();
+    Map.Entry<RawConnection, Long> slowest = slowest();
     if (slowest.getValue() > context.loop().now()) {
       return false;
     }
-    Link link = slowest.getKey();
+    RawConnection link = slowest.getKey();
     done(link);
     link.close(
         new Libp2pException(

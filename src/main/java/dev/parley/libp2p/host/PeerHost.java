@@ -8,13 +8,13 @@ import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.HostStats;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Reception;
 import dev.parley.libp2p.Security;
 import dev.parley.libp2p.Stream;
@@ -312,7 +312,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   }
 
   @Override
-  public <T extends Transport.Listener> T listen(Function<Consumer<Link>, T> open) {
+  public <T extends Transport.Listener> T listen(Function<Consumer<RawConnection>, T> open) {
     T listener = inbound.add(open);
     findAddresses();
     return listener;

@@ -3,10 +3,10 @@ package dev.parley.libp2p.host;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PublicKey;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Security;
 import dev.parley.libp2p.Security.Secured;
 import dev.parley.libp2p.multistream.Multistream;
@@ -87,7 +87,7 @@ final class Upgrader {
     promise.complete(new Upgraded(link, initiator, secured.remoteKey(), session));
   }
 
-  private static void fail(Link link, Promise<Upgraded> promise, Throwable failure) {
+  private static void fail(RawConnection link, Promise<Upgraded> promise, Throwable failure) {
     if (promise.tryFail(failure)) {
       link.close(failure);
     }

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.identify;
 
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Stream;
-import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.Backoff;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -24,15 +25,14 @@ final class BootstrapDialer {
   /** How many peers of the address book are tried in each round. */
   private static final int REMEMBERED = 8;
 
-  private static final long FIRST_PAUSE_MILLIS = 1_000;
-  private static final long LONGEST_PAUSE_MILLIS = 60_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
 
   private final Host host;
   private final RoutingTable table;
   private final Consumer<Connection> connected;
   private final Set<Multiaddr> seeds = new LinkedHashSet<>();
   private Loop.Timer next;
-  private long pause = FIRST_PAUSE_MILLIS;
+  private int rounds;
   private boolean closed;
 
   /**
@@ -55,7 +55,7 @@ final class BootstrapDialer {
   /** Starts to dial, unless it has started already. */
   void open() {
     if (next == null && !closed) {
-      pause = FIRST_PAUSE_MILLIS;
+      rounds = 0;
       dialAndReschedule();
     }
   }
@@ -74,9 +74,8 @@ final class BootstrapDialer {
   }
 
   private void dialAndReschedule() {
-    long chance = host.loop().random().nextInt((int) pause / 2 + 1);
-    next = host.loop().schedule(pause / 2 + chance, this::dialAndReschedule);
-    pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+    long pause = BACKOFF.jittered(rounds++, host.loop().random());
+    next = host.loop().schedule(pause, this::dialAndReschedule);
     seeds.forEach(this::connect);
     remembered().forEach(peer -> host.connect(peer).onSuccess(connected::accept));
   }
@@ -89,7 +88,7 @@ final class BootstrapDialer {
     List<Multiaddr> missing = new ArrayList<>();
     for (Multiaddr seed : seeds) {
       PeerId peer = seed.peer();
-      Contact contact = peer == null ? null : table.get(peer);
+      TableEntry contact = peer == null ? null : table.get(peer);
       if (contact == null || contact.isSuspect()) {
         missing.add(seed);
       }

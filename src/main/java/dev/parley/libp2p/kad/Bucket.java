@@ -15,10 +15,10 @@ final class Bucket {
   private final int perNeighbourhood;
 
   /** Sorted by the time of the last answer, the oldest first. */
-  private final List<Contact> contacts = new ArrayList<>();
+  private final List<TableEntry> contacts = new ArrayList<>();
 
   /** Sorted by arrival. */
-  private final List<Contact> spares = new ArrayList<>();
+  private final List<TableEntry> spares = new ArrayList<>();
 
   /** When a key in this bucket was last looked up. */
   private long lookedUpAt;
@@ -29,11 +29,11 @@ final class Bucket {
     this.lookedUpAt = now;
   }
 
-  List<Contact> contacts() {
+  List<TableEntry> contacts() {
     return contacts;
   }
 
-  List<Contact> spares() {
+  List<TableEntry> spares() {
     return spares;
   }
 
@@ -57,25 +57,25 @@ final class Bucket {
     return count(contacts, subnet) >= perNeighbourhood;
   }
 
-  void add(Contact contact) {
+  void add(TableEntry contact) {
     spares.removeIf(spare -> spare.peer.equals(contact.peer));
     contacts.add(contact);
   }
 
-  void remove(Contact contact) {
+  void remove(TableEntry contact) {
     contacts.remove(contact);
   }
 
   /** Moves a contact to the end, since it answered last. */
-  void answered(Contact contact) {
+  void answered(TableEntry contact) {
     contacts.remove(contact);
     contacts.add(contact);
   }
 
   /** The contact that has been failing for the longest time; null if none fails. */
-  Contact worstSuspect() {
-    Contact worst = null;
-    for (Contact contact : contacts) {
+  TableEntry worstSuspect() {
+    TableEntry worst = null;
+    for (TableEntry contact : contacts) {
       boolean worse = worst == null || contact.suspectSince() < worst.suspectSince();
       if (contact.isSuspect() && worse) {
         worst = contact;
@@ -85,12 +85,12 @@ final class Bucket {
   }
 
   /** The contact that answered longest ago. */
-  Contact oldest() {
+  TableEntry oldest() {
     return contacts.get(0);
   }
 
   /** Adds a replacement candidate. If its subnet already has enough, it replaces one of these. */
-  void addSpare(Contact spare) {
+  void addSpare(TableEntry spare) {
     spares.removeIf(known -> known.peer.equals(spare.peer));
     if (count(spares, spare.subnet) >= perNeighbourhood) {
       removeFirstSpareOf(spare.subnet);
@@ -114,9 +114,9 @@ final class Bucket {
     }
   }
 
-  private static int count(List<Contact> contacts, IpNetwork subnet) {
+  private static int count(List<TableEntry> contacts, IpNetwork subnet) {
     int count = 0;
-    for (Contact contact : contacts) {
+    for (TableEntry contact : contacts) {
       if (subnet != null && subnet.equals(contact.subnet)) {
         count++;
       }

@@ -52,14 +52,6 @@ public record IpLimits(
     exempt = List.copyOf(exempt);
   }
 
-  public IpLimits withPrefixes(int ip4Prefix, int ip6Prefix) {
-    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
-  }
-
-  public IpLimits withLimits(int perBucket, int perTable, int perLookup) {
-    return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
-  }
-
   public IpLimits withExempt(List<IpNetwork> exempt) {
     return new IpLimits(ip4Prefix, ip6Prefix, perBucket, perTable, perLookup, exempt);
   }

@@ -143,7 +143,7 @@ public final class Kademlia {
 
   /** Sends a query to a peer, and updates the table by the result. */
   private Future<PeerQuery.Answer> ask(PeerAddresses peer, byte[] name) {
-    Contact contact = table.get(peer.peer());
+    TableEntry contact = table.get(peer.peer());
     boolean answersUsually = contact != null && !contact.isSuspect();
     return client
         .ask(peer, answersUsually ? contact.reachedAt() : null, name)

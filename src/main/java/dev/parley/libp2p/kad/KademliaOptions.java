@@ -55,22 +55,7 @@ public record KademliaOptions(
         protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }
 
-  public KademliaOptions withLookups(LookupLimits lookups) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
-  }
-
-  public KademliaOptions withRequests(RequestRate requests) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
-  }
-
   public KademliaOptions withIpLimits(IpLimits ipLimits) {
-    return new KademliaOptions(
-        protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
-  }
-
-  public KademliaOptions withRefreshMillis(long refreshMillis) {
     return new KademliaOptions(
         protocol, mode, k, lookups, requests, ipLimits, refreshMillis, shareLocalAddresses);
   }

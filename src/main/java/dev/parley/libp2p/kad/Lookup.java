@@ -58,9 +58,9 @@ final class Lookup {
   }
 
   /** Starts with peers of this node's own table. */
-  Future<List<Candidate>> run(List<Contact> known) {
+  Future<List<Candidate>> run(List<TableEntry> known) {
     int path = 0;
-    for (Contact contact : known) {
+    for (TableEntry contact : known) {
       PeerAddresses whereabouts = new PeerAddresses(contact.peer, contact.addresses());
       shortlist.add(new Candidate(whereabouts, null, path++, contact.subnet));
     }

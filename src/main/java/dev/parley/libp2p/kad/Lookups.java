@@ -124,12 +124,12 @@ final class Lookups {
   }
 
   /** The closest contacts; failing ones only if there are few others. */
-  private List<Contact> beginning(KademliaKey target) {
+  private List<TableEntry> beginning(KademliaKey target) {
     table.bucket(target, host.loop().now()).lookedUp(host.loop().now());
     int enough = SPARE_BEGINNINGS * options.k();
-    List<Contact> known = table.closest(target, enough, contact -> !contact.isSuspect());
+    List<TableEntry> known = table.closest(target, enough, contact -> !contact.isSuspect());
     if (known.size() < options.lookups().parallelism()) {
-      known.addAll(table.closest(target, options.k(), Contact::isSuspect));
+      known.addAll(table.closest(target, options.k(), TableEntry::isSuspect));
     }
     return known;
   }

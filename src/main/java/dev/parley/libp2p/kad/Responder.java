@@ -52,7 +52,7 @@ final class Responder {
     List<KademliaMessage.Peer> answer = new ArrayList<>();
     PeerId wanted = peer(name);
     addWantedPeer(wanted, asker, answer);
-    List<Contact> nearest =
+    List<TableEntry> nearest =
         table.closest(
             KademliaKey.of(name),
             options.k(),
@@ -60,7 +60,7 @@ final class Responder {
                 !contact.isSuspect()
                     && !contact.peer.equals(wanted)
                     && !contact.peer.equals(asker.remotePeer()));
-    for (Contact contact : nearest) {
+    for (TableEntry contact : nearest) {
       addPeer(contact.peer, contact.addresses(), asker, answer);
     }
     return answer.subList(0, Math.min(answer.size(), options.k()));
@@ -75,7 +75,7 @@ final class Responder {
       addPeer(wanted, host.addresses(), asker, answer);
       return;
     }
-    Contact contact = table.get(wanted);
+    TableEntry contact = table.get(wanted);
     Connection connection = host.connection(wanted);
     PeerInfo info = connection == null ? null : connection.info();
     if (contact != null) {

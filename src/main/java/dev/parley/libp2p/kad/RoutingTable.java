@@ -23,7 +23,7 @@ final class RoutingTable {
   private final int k;
   private final IpLimits limits;
   private final Bucket[] buckets = new Bucket[KademliaKey.BITS];
-  private final Map<PeerId, Contact> contacts = new LinkedHashMap<>();
+  private final Map<PeerId, TableEntry> contacts = new LinkedHashMap<>();
   private final Map<IpNetwork, Integer> perSubnet = new LinkedHashMap<>();
 
   /** The result of adding a peer. */
@@ -50,12 +50,12 @@ final class RoutingTable {
     return contacts.size();
   }
 
-  Collection<Contact> contacts() {
+  Collection<TableEntry> contacts() {
     return Collections.unmodifiableCollection(contacts.values());
   }
 
   /** The contact of a peer; null if it has none. */
-  Contact get(PeerId peer) {
+  TableEntry get(PeerId peer) {
     return contacts.get(peer);
   }
 
@@ -93,7 +93,7 @@ final class RoutingTable {
   }
 
   /** Adds a contact if there is room; a failing contact may be replaced. */
-  boolean add(Contact contact, long now) {
+  boolean add(TableEntry contact, long now) {
     if (placeFor(contact.peer, contact.key, contact.subnet, now) != Place.FREE) {
       return false;
     }
@@ -109,13 +109,13 @@ final class RoutingTable {
     return true;
   }
 
-  void answered(Contact contact, long now) {
+  void answered(TableEntry contact, long now) {
     contact.answered(now);
     bucket(contact.key, now).answered(contact);
   }
 
   void remove(PeerId peer) {
-    Contact contact = contacts.remove(peer);
+    TableEntry contact = contacts.remove(peer);
     if (contact == null) {
       return;
     }
@@ -126,8 +126,8 @@ final class RoutingTable {
   }
 
   /** The contacts closest to a key that match a predicate, the closest first. */
-  List<Contact> closest(KademliaKey key, int count, Predicate<Contact> passes) {
-    List<Contact> found = new ArrayList<>();
+  List<TableEntry> closest(KademliaKey key, int count, Predicate<TableEntry> passes) {
+    List<TableEntry> found = new ArrayList<>();
     int home = Math.min(self.sharedPrefix(key), KademliaKey.BITS - 1);
     // The key's own bucket is the closest, then those closer to this node, then the farther ones.
     addNearest(key, count, passes, home, home, found);
@@ -141,16 +141,16 @@ final class RoutingTable {
   private void addNearest(
       KademliaKey key,
       int count,
-      Predicate<Contact> passes,
+      Predicate<TableEntry> passes,
       int from,
       int to,
-      List<Contact> found) {
-    List<Contact> here = new ArrayList<>();
+      List<TableEntry> found) {
+    List<TableEntry> here = new ArrayList<>();
     for (int i = from; i <= to && found.size() < count; i++) {
       if (buckets[i] == null) {
         continue;
       }
-      for (Contact contact : buckets[i].contacts()) {
+      for (TableEntry contact : buckets[i].contacts()) {
         if (passes.test(contact)) {
           here.add(contact);
         }

@@ -69,7 +69,7 @@ final class TableAdmission {
       leave(peer);
       return;
     }
-    Contact contact = table.get(peer);
+    TableEntry contact = table.get(peer);
     if (contact != null) {
       introduce(contact, connection, info);
       if (contact.isSuspect()) {
@@ -77,7 +77,7 @@ final class TableAdmission {
       }
       return;
     }
-    Contact newcomer = newContact(connection, info);
+    TableEntry newcomer = newContact(connection, info);
     if (unidentified.remove(peer)) {
       enter(newcomer);
       return;
@@ -101,7 +101,7 @@ final class TableAdmission {
     if (!info.protocols().contains(options.protocol())) {
       return;
     }
-    Contact contact = table.get(peer);
+    TableEntry contact = table.get(peer);
     if (contact != null && hasMoved(contact, connection)) {
       // Its subnet has changed, so the limits are checked again.
       leave(peer);
@@ -130,12 +130,12 @@ final class TableAdmission {
     unidentified.remove(peer);
   }
 
-  private boolean hasMoved(Contact contact, Connection connection) {
+  private boolean hasMoved(TableEntry contact, Connection connection) {
     IpNetwork here = subnets.of(connection.remoteAddress());
     return here != null && !here.equals(contact.subnet);
   }
 
-  private void enter(Contact newcomer) {
+  private void enter(TableEntry newcomer) {
     if (newcomer.addresses().isEmpty()) {
       // Without a dialable address it is useless, for others and for this node.
       return;
@@ -153,7 +153,7 @@ final class TableAdmission {
 
   /** A query to a peer failed. */
   void failed(PeerId peer) {
-    Contact contact = table.get(peer);
+    TableEntry contact = table.get(peer);
     Bucket bucket = bucketOf(peer);
     bucket.removeSpare(peer);
     boolean wasThere = contact != null && !contact.isSuspect();
@@ -179,18 +179,18 @@ final class TableAdmission {
 
   /** Checks the newest candidate; if it answers, it replaces a failing contact. */
   private void checkLastSpare(Bucket bucket) {
-    List<Contact> spares = bucket.spares();
+    List<TableEntry> spares = bucket.spares();
     if (!spares.isEmpty()) {
-      Contact spare = spares.get(spares.size() - 1);
+      TableEntry spare = spares.get(spares.size() - 1);
       check(spare.peer, spare.addresses());
     }
   }
 
   /** The bucket is full: checks whether the oldest contact still answers. */
-  private void waitForPlace(Contact newcomer) {
+  private void waitForPlace(TableEntry newcomer) {
     Bucket bucket = table.bucket(newcomer.key, now());
     bucket.addSpare(newcomer);
-    Contact oldest = bucket.oldest();
+    TableEntry oldest = bucket.oldest();
     if (now() - oldest.seenAt() >= FRESH_MILLIS) {
       check(oldest.peer, oldest.addresses());
     }
@@ -222,14 +222,14 @@ final class TableAdmission {
     proceed();
   }
 
-  private Contact newContact(Connection connection, PeerInfo info) {
+  private TableEntry newContact(Connection connection, PeerInfo info) {
     IpNetwork subnet = subnets.of(connection.remoteAddress());
-    Contact newcomer = new Contact(connection.remotePeer(), subnet, List.of(), now());
+    TableEntry newcomer = new TableEntry(connection.remotePeer(), subnet, List.of(), now());
     introduce(newcomer, connection, info);
     return newcomer;
   }
 
-  private void introduce(Contact contact, Connection connection, PeerInfo info) {
+  private void introduce(TableEntry contact, Connection connection, PeerInfo info) {
     contact.addresses(addresses(connection, info));
     if (connection.isInitiator()) {
       contact.reachedAt(connection.remoteAddress().withoutPeer());
@@ -253,7 +253,7 @@ final class TableAdmission {
     return all.subList(0, Math.min(all.size(), KademliaMessage.MAX_ADDRESSES));
   }
 
-  private RoutingTable.Place place(Contact newcomer) {
+  private RoutingTable.Place place(TableEntry newcomer) {
     return table.placeFor(newcomer.peer, newcomer.key, newcomer.subnet, now());
   }
 

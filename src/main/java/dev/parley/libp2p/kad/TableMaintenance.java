@@ -161,7 +161,7 @@ final class TableMaintenance {
    */
   private void checkContacts() {
     long now = host.loop().now();
-    for (Contact contact : new ArrayList<>(table.contacts())) {
+    for (TableEntry contact : new ArrayList<>(table.contacts())) {
       if (contact.isSuspect()
           && now - contact.suspectSince() > MAX_SUSPECT_REFRESHES * options.refreshMillis()) {
         table.remove(contact.peer);
@@ -188,7 +188,7 @@ final class TableMaintenance {
    * around this node may have filled it.
    */
   private int bucketsToRefresh() {
-    List<Contact> nearest = table.closest(self, options.k(), contact -> !contact.isSuspect());
+    List<TableEntry> nearest = table.closest(self, options.k(), contact -> !contact.isSuspect());
     boolean isSmall = nearest.size() < options.k();
     return isSmall ? 1 : 1 + self.sharedPrefix(nearest.get(nearest.size() - 1).key);
   }

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.mdns;
 
+import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
@@ -110,7 +111,7 @@ public final class Mdns {
       BiConsumer<PeerId, List<Multiaddr>> found) {
     Mdns mdns = new Mdns(loop, lan, options, self, addresses, found);
     lan.receiver(mdns::received);
-    mdns.query = loop.schedule(mdns.randomDelay(), () -> mdns.ask(FIRST_QUERY_MILLIS));
+    mdns.query = loop.schedule(mdns.randomDelay(), () -> mdns.ask(0));
     return mdns;
   }
 
@@ -140,13 +141,13 @@ public final class Mdns {
     return MIN_DELAY_MILLIS + loop.random().nextInt(MAX_DELAY_MILLIS - MIN_DELAY_MILLIS);
   }
 
-  private void ask(long pauseMillis) {
+  private void ask(int asked) {
     DnsQuestion question = DnsPacket.question(options.service(), DnsRecordType.PTR);
     lan.send(new DnsPacket(false, List.of(question), List.of()).encoded());
     // Answers its own query too, so that passive listeners find this peer.
     answerSoon();
-    long next = Math.min(2 * pauseMillis, options.queryMillis());
-    query = loop.schedule(pauseMillis, () -> ask(next));
+    long pause = new Backoff(FIRST_QUERY_MILLIS, options.queryMillis()).delay(asked);
+    query = loop.schedule(pause, () -> ask(asked + 1));
   }
 
   private void answerSoon() {

@@ -24,8 +24,4 @@ public record MdnsOptions(String service, long queryMillis, int lifetimeSeconds)
   public MdnsOptions withService(String service) {
     return new MdnsOptions(service, queryMillis, lifetimeSeconds);
   }
-
-  public MdnsOptions withQueryMillis(long queryMillis) {
-    return new MdnsOptions(service, queryMillis, lifetimeSeconds);
-  }
 }

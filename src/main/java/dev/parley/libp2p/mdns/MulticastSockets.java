@@ -1,8 +1,8 @@
 package dev.parley.libp2p.mdns;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.net.VertxLoop;
-import dev.parley.netty.NettyContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFactory;

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.netty.NettyContext;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A channel of Netty as a link. The channel runs on the event loop of the host. */
-abstract class ChannelLink extends ChannelInboundHandlerAdapter implements Link {
+abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
 

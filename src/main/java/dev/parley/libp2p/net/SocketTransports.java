@@ -5,8 +5,8 @@ import dev.parley.base.Malformed;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.WebSocketAddress;
 import io.vertx.core.Future;
@@ -53,7 +53,7 @@ public final class SocketTransports implements Transport {
   }
 
   @Override
-  public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+  public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
     WebSocketAddress server = WebSocketAddress.of(address);
     if (server == null) {
       return tcp.dial(address, timeoutMillis);
@@ -74,14 +74,14 @@ public final class SocketTransports implements Transport {
     }
   }
 
-  private Future<Link> dial(
+  private Future<RawConnection> dial(
       WebSocketAddress server, HttpsProxy proxy, SSLContext loaded, long deadline) {
     return new WebSocketDial(loop, limits, server, proxy, loaded)
         .start(tcp, Math.max(1, deadline - loop.now()));
   }
 
   @Override
-  public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+  public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
     return tcp.listen(address, accepted);
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.net;
 
-import dev.parley.netty.NettyContext;
+import dev.parley.base.netty.NettyContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

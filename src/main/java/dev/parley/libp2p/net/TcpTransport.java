@@ -1,12 +1,12 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
-import dev.parley.netty.NettyContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -68,7 +68,7 @@ public final class TcpTransport implements Transport {
   }
 
   @Override
-  public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+  public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
     if (!reaches(address)) {
       return Future.failedFuture(unsupported(address));
     }
@@ -121,14 +121,14 @@ public final class TcpTransport implements Transport {
     return channel.isActive() && channel.remoteAddress() != null && channel.localAddress() != null;
   }
 
-  private Link link(Channel channel) {
+  private RawConnection link(Channel channel) {
     TcpLink link = new TcpLink((DuplexChannel) channel, context, maxUnsent);
     channel.pipeline().addLast(link);
     return link;
   }
 
   @Override
-  public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+  public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
     if (!address.isTcp()) {
       return Future.failedFuture(unsupported(address));
     }
@@ -142,7 +142,7 @@ public final class TcpTransport implements Transport {
         Reason.UNREACHABLE, "cannot listen on " + address + ": " + failure.getMessage(), failure);
   }
 
-  private Future<Listener> bind(InetSocketAddress socket, Consumer<Link> accepted) {
+  private Future<Listener> bind(InetSocketAddress socket, Consumer<RawConnection> accepted) {
     Promise<TcpListener> promise = Promise.promise();
     new ServerBootstrap()
         .group(context.eventLoop())
@@ -192,7 +192,7 @@ public final class TcpTransport implements Transport {
     return new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1);
   }
 
-  private void accept(Channel channel, Consumer<Link> accepted) {
+  private void accept(Channel channel, Consumer<RawConnection> accepted) {
     if (isOpen(channel)) {
       context.dispatch(link(channel), accepted::accept);
     } else {

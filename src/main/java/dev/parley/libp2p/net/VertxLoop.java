@@ -1,7 +1,7 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.Loop;
-import dev.parley.netty.NettyContext;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;

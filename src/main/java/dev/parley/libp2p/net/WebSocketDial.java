@@ -5,9 +5,9 @@ import dev.parley.base.TlsFailure;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.WebSocketAddress;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -37,7 +37,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
   private final WebSocketAddress address;
   private final HttpsProxy proxy;
   private final SSLContext tls;
-  private final Promise<Link> promise = Promise.promise();
+  private final Promise<RawConnection> promise = Promise.promise();
   private Loop.Timer timeout;
   private Channel channel;
   private String step;
@@ -61,7 +61,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     this.tls = tls;
   }
 
-  Future<Link> start(TcpTransport tcp, long timeoutMillis) {
+  Future<RawConnection> start(TcpTransport tcp, long timeoutMillis) {
     step = proxy == null ? "cannot connect" : "cannot use the proxy " + proxy + " (HTTPS_PROXY)";
     Multiaddr first = proxy == null ? address.socket() : Multiaddr.tcp(proxy.host(), proxy.port());
     timeout =
@@ -152,7 +152,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
             ? address.at(SocketNames.address((InetSocketAddress) channel.remoteAddress()))
             : address;
     Multiaddr near = Multiaddr.parse(local + (address.tls() ? "/tls/ws" : "/ws"));
-    Link link = WebSocketLink.dialled(channel, loop, limits, near, remote.multiaddr());
+    RawConnection link = WebSocketLink.dialled(channel, loop, limits, near, remote.multiaddr());
     loop.context().dispatch(link, promise::complete);
   }
 

@@ -4,8 +4,8 @@ import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -59,18 +59,18 @@ public final class WebSocketLink extends ChannelLink {
    * loop. The channel must be registered with that event loop, and its pipeline must pass bytes: it
    * may hold TLS, but no longer HTTP.
    */
-  public static Link accepted(
+  public static RawConnection accepted(
       Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
     return new WebSocketLink(channel, loop, limits, local, remote).install(false);
   }
 
   /** Makes a link of a channel on which this host has received status 101. */
-  static Link dialled(
+  static RawConnection dialled(
       Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
     return new WebSocketLink(channel, loop, limits, local, remote).install(true);
   }
 
-  private Link install(boolean isClient) {
+  private RawConnection install(boolean isClient) {
     channel.config().setAutoRead(false).setWriteBufferWaterMark(UNSENT);
     channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     WebSocketDecoderConfig frames =

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.ConnectionLimits;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
-import dev.parley.netty.NettyContext;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
@@ -29,7 +29,7 @@ public final class WebSocketListener implements Transport.Listener {
   private final VertxLoop loop;
   private final ConnectionLimits limits;
   private final Multiaddr address;
-  private final Consumer<Link> accepted;
+  private final Consumer<RawConnection> accepted;
   private final Queue<Upgrade> waiting = new ArrayDeque<>();
 
   /** Also counts the upgrades that are on their way from another event loop. */
@@ -44,7 +44,10 @@ public final class WebSocketListener implements Transport.Listener {
    * @param address where others reach the HTTP server; null if that is not known
    */
   public WebSocketListener(
-      VertxLoop loop, ConnectionLimits limits, Multiaddr address, Consumer<Link> accepted) {
+      VertxLoop loop,
+      ConnectionLimits limits,
+      Multiaddr address,
+      Consumer<RawConnection> accepted) {
     this.context = loop.context();
     this.loop = loop;
     this.limits = limits;
@@ -99,7 +102,7 @@ public final class WebSocketListener implements Transport.Listener {
     }
   }
 
-  private Link answer(Upgrade upgrade) {
+  private RawConnection answer(Upgrade upgrade) {
     Channel channel = upgrade.channel();
     String response =
         "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"

@@ -1,9 +1,9 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PubSubMessage;
 import dev.parley.libp2p.wire.Varint;
-import dev.parley.netty.Buffers;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;

@@ -49,18 +49,6 @@ public record GossipOptions(
     return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }
 
-  public GossipOptions withDirect(List<PeerId> direct) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
-  }
-
-  public GossipOptions withMesh(MeshOptions mesh) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
-  }
-
-  public GossipOptions withLimits(GossipLimits limits) {
-    return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
-  }
-
   public GossipOptions withScores(ScoreOptions scores) {
     return new GossipOptions(signing, messageId, direct, mesh, timing, limits, scores);
   }

@@ -24,14 +24,14 @@ final class GossipRouter {
   private final PeerId self;
   private final GossipOptions options;
   private final Loop loop;
-  private final Network network;
+  private final RouterHost network;
   private final PubSubCounters counters = new PubSubCounters();
   private final Topics topics;
   private final Scores scores;
   private final SeenCache seen;
   private final MessageCache cache;
   private final OutboxBudget outboxes;
-  private final MessageSender sender;
+  private final MessageDispatcher sender;
   private final LazyPush gossip;
   private final Authenticity authenticity;
   private final MessageReceiver receiver;
@@ -42,7 +42,7 @@ final class GossipRouter {
   private int lastNumber;
   private boolean closed;
 
-  GossipRouter(PrivateKey key, Loop loop, GossipOptions options, Network network) {
+  GossipRouter(PrivateKey key, Loop loop, GossipOptions options, RouterHost network) {
     this.self = key.peerId();
     this.options = options;
     this.loop = loop;
@@ -54,7 +54,7 @@ final class GossipRouter {
     this.cache = new MessageCache(options.mesh(), options.limits());
     this.outboxes =
         new OutboxBudget(options.limits().budgetBytes(), table, peers.values(), counters);
-    this.sender = new MessageSender(options, outboxes, scores, counters, loop);
+    this.sender = new MessageDispatcher(options, outboxes, scores, counters, loop);
     this.gossip = new LazyPush(options, cache, seen, scores, counters, loop, sender::wake);
     this.authenticity = new Authenticity(options.signing(), key, loop);
     this.receiver =
@@ -101,8 +101,8 @@ final class GossipRouter {
   /** A peer with pubsub has connected; messages for it are queued until its stream is open. */
   Peer connected(PeerId id, String host, boolean outbound, PeerLink link) {
     PeerStats stats = scores.connected(id, host);
-    Outbox outbox =
-        new Outbox(
+    PeerOutbox outbox =
+        new PeerOutbox(
             options.limits(),
             outboxes,
             options.timing().stale(),
@@ -269,7 +269,7 @@ final class GossipRouter {
     return check;
   }
 
-  Network network() {
+  RouterHost network() {
     return network;
   }
 

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects a router to a host: finds the peers with pubsub and manages their streams. */
-final class HostStreams implements PeerListener, Network {
+final class HostStreams implements PeerListener, RouterHost {
 
   private static final Logger LOG = LoggerFactory.getLogger(HostStreams.class);
 

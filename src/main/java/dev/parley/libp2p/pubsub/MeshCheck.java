@@ -66,7 +66,7 @@ final class MeshCheck {
   private final MessageCache cache;
   private final Topics topics;
   private final MeshContext context;
-  private final Network network;
+  private final RouterHost network;
   private final PubSubCounters counters;
   private final int maxLength;
   private final Map<PeerId, Long> reconnected = new HashMap<>();
@@ -79,7 +79,7 @@ final class MeshCheck {
       MessageCache cache,
       Topics topics,
       MeshContext context,
-      Network network,
+      RouterHost network,
       PubSubCounters counters,
       int maxLength) {
     this.cache = cache;

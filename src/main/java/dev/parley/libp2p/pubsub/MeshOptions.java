@@ -40,36 +40,6 @@ public record MeshOptions(
     check(cacheWindows <= 120, "at most 120 cache windows");
   }
 
-  public MeshOptions withFloodPublish(boolean floodPublish) {
-    return new MeshOptions(
-        degree,
-        low,
-        high,
-        bestKept,
-        outbound,
-        lazy,
-        gossipFactor,
-        gossipWindows,
-        cacheWindows,
-        floodPublish,
-        peerExchange);
-  }
-
-  public MeshOptions withPeerExchange(boolean peerExchange) {
-    return new MeshOptions(
-        degree,
-        low,
-        high,
-        bestKept,
-        outbound,
-        lazy,
-        gossipFactor,
-        gossipWindows,
-        cacheWindows,
-        floodPublish,
-        peerExchange);
-  }
-
   private static void check(boolean right, String rule) {
     if (!right) {
       throw new IllegalArgumentException("a mesh needs " + rule);

@@ -27,7 +27,7 @@ final class MessageReceiver {
   private final SeenCache invalid;
   private final MessageCache cache;
   private final LazyPush gossip;
-  private final MessageSender sender;
+  private final MessageDispatcher sender;
   private final Scores scores;
   private final PubSubCounters counters;
   private final Loop loop;
@@ -42,7 +42,7 @@ final class MessageReceiver {
       SeenCache seen,
       MessageCache cache,
       LazyPush gossip,
-      MessageSender sender,
+      MessageDispatcher sender,
       Scores scores,
       PubSubCounters counters,
       Loop loop) {

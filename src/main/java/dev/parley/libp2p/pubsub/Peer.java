@@ -18,7 +18,7 @@ final class Peer {
   final boolean direct;
 
   final PeerLink link;
-  final Outbox outbox;
+  final PeerOutbox outbox;
   final PeerStats stats;
   final UnwantedIds unwanted = new UnwantedIds();
   final LongSet otherTopics = new LongSet();
@@ -60,7 +60,7 @@ final class Peer {
       boolean direct,
       PeerLink link,
       PeerStats stats,
-      Outbox outbox) {
+      PeerOutbox outbox) {
     this.number = number;
     this.id = id;
     this.outbound = outbound;

@@ -1,6 +1,8 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
+import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
@@ -11,7 +13,6 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
-import dev.parley.netty.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.buffer.Buffer;
@@ -32,7 +33,7 @@ final class PeerStreams implements PeerLink {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerStreams.class);
 
-  private static final long FIRST_RETRY_MILLIS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 32_000);
 
   /** After this many failures in a row, the next attempt waits for a new identify message. */
   private static final int MAX_FAILURES = 6;
@@ -185,8 +186,7 @@ final class PeerStreams implements PeerLink {
     if (closed || ++failures > MAX_FAILURES) {
       return;
     }
-    long delay = FIRST_RETRY_MILLIS << failures - 1;
-    retry = host.loop().schedule(delay, this::open);
+    retry = host.loop().schedule(BACKOFF.delay(failures - 1), this::open);
   }
 
   /** Accepts an inbound stream; it replaces the last one of the same connection. */

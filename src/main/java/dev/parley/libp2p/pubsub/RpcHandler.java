@@ -35,7 +35,7 @@ final class RpcHandler {
   private final LazyPush gossip;
   private final Scores scores;
   private final PubSubCounters counters;
-  private final Network network;
+  private final RouterHost network;
   private final Loop loop;
   private boolean closed;
 
@@ -54,7 +54,7 @@ final class RpcHandler {
       LazyPush gossip,
       Scores scores,
       PubSubCounters counters,
-      Network network,
+      RouterHost network,
       Loop loop) {
     this.reader = reader;
     this.thresholds = thresholds;

@@ -29,9 +29,4 @@ public record YamuxOptions(
     return new YamuxOptions(
         maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
   }
-
-  public YamuxOptions withPing(long pingIntervalMillis, long pingTimeoutMillis) {
-    return new YamuxOptions(
-        maxStreams, acceptBacklog, connectionMemory, pingIntervalMillis, pingTimeoutMillis);
-  }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileCheck;
-import dev.parley.files.FileDirectory;
+import dev.parley.node.files.FileCheck;
+import dev.parley.node.files.FileDirectory;
 import dev.parley.protocol.FileRef;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public record Attachments(long count, long bytes, String sha256) {
     }
     Path index = index(backup.folder());
     try {
-      if (!new Transfer(Progress.NONE).read(index).sha256().equals(sha256)) {
+      if (!new Transfer(BackupProgress.NONE).read(index).sha256().equals(sha256)) {
         throw backup.damaged("files.txt has a wrong checksum");
       }
     } catch (IOException e) {

@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileCheck;
-import dev.parley.files.FileDirectory;
-import dev.parley.files.FileInspection;
 import dev.parley.node.backup.Attachments.Listed;
+import dev.parley.node.files.FileCheck;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FileInspection;
 import dev.parley.protocol.FileRef;
 import java.io.IOException;
 import java.io.Writer;
@@ -25,7 +25,7 @@ final class AttachmentsBackup {
   private final FileDirectory source;
   private final FileDirectory target;
   private final Path index;
-  private final Draft draft;
+  private final UnfinishedBackup draft;
   private final Transfer transfer;
   private final List<String> notes;
 
@@ -43,7 +43,7 @@ final class AttachmentsBackup {
       Path source,
       Path folder,
       Backup previous,
-      Draft draft,
+      UnfinishedBackup draft,
       Transfer transfer,
       List<String> notes) {
     this.source = new FileDirectory(source);
@@ -80,7 +80,7 @@ final class AttachmentsBackup {
       channel.force(true);
     }
     addNotes();
-    return new Attachments(count, bytes, new Transfer(Progress.NONE).read(index).sha256());
+    return new Attachments(count, bytes, new Transfer(BackupProgress.NONE).read(index).sha256());
   }
 
   private FileCheck save(FileRef ref) throws IOException {

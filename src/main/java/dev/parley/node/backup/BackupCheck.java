@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileCheck;
 import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.backup.Manifest.Entry;
 import dev.parley.node.backup.Transfer.Content;
+import dev.parley.node.files.FileCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -23,7 +23,7 @@ public final class BackupCheck {
   private final Map<Object, Listed> sound = new HashMap<>();
 
   /** What is wrong with a backup, one sentence for each file; empty if it is sound. */
-  public List<String> problems(Backup backup, Progress progress) {
+  public List<String> problems(Backup backup, BackupProgress progress) {
     Manifest manifest;
     try {
       manifest = backup.manifest();

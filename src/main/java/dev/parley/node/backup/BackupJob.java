@@ -5,9 +5,9 @@ import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.db.DiskGuard;
-import dev.parley.store.db.PinnedFiles;
-import dev.parley.store.db.PinnedFiles.Version;
+import dev.parley.node.store.db.DiskGuard;
+import dev.parley.node.store.db.PinnedFiles;
+import dev.parley.node.store.db.PinnedFiles.Version;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ public record BackupJob(
   }
 
   /** Makes a backup. Blocks; an interrupt of the thread ends it with a failure. */
-  public Result run(int keep, Progress progress) {
+  public Result run(int keep, BackupProgress progress) {
     try {
       String node = peerId();
       if (!Files.isDirectory(target.path())) {
@@ -96,7 +96,7 @@ public record BackupJob(
     }
   }
 
-  private Result runLocked(String node, int wanted, Progress progress) throws IOException {
+  private Result runLocked(String node, int wanted, BackupProgress progress) throws IOException {
     Backup previous = target.newestReadable().orElse(null);
     Manifest before = previous == null ? null : previous.manifest();
     if (before != null && !before.node().equals(node)) {
@@ -111,7 +111,8 @@ public record BackupJob(
     Transfer transfer = new Transfer(progress);
     Directories.delete(target.unfinished());
     try {
-      Draft draft = new Draft(target, transfer, reserveBytes(), previous, notes);
+      UnfinishedBackup draft =
+          new UnfinishedBackup(target, transfer, reserveBytes(), previous, notes);
       Path files = copyAll(draft, transfer, notes);
       AttachmentsBackup ofUsers =
           files == null
@@ -149,7 +150,8 @@ public record BackupJob(
   }
 
   /** Copies all but the files of users, and returns their directory; null if there is none. */
-  private Path copyAll(Draft draft, Transfer transfer, List<String> notes) throws IOException {
+  private Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
+      throws IOException {
     Path records = ParleyOptions.database(data);
     Map<String, Path> databases = new DataFiles(data, keyFile, new ArrayList<>()).databases();
     if (!databases.containsKey(records.getFileName().toString())) {
@@ -171,7 +173,8 @@ public record BackupJob(
   }
 
   /** The node replaces these files by renaming, so an open one does not change. */
-  private static void copyIfPresent(String name, Path file, Draft draft) throws IOException {
+  private static void copyIfPresent(String name, Path file, UnfinishedBackup draft)
+      throws IOException {
     FileChannel opened;
     try {
       opened = Transfer.open(file);

@@ -1,10 +1,10 @@
 package dev.parley.node.backup;
 
 import dev.parley.base.Sizes;
-import dev.parley.bus.Warning.Code;
 import dev.parley.node.FailureText;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.db.Warnings;
+import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +107,7 @@ public final class BackupSchedule {
   }
 
   private void backUp() {
-    BackupJob.Result result = job.run(options.keep(), Progress.NONE);
+    BackupJob.Result result = job.run(options.keep(), BackupProgress.NONE);
     newest = result.manifest().time();
     LOG.info(
         "made the backup {}: {}, of which {} are new",

@@ -1,7 +1,7 @@
 package dev.parley.node.backup;
 
-import dev.parley.files.FileDirectory;
-import dev.parley.store.db.PinnedFiles;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
-import dev.parley.store.db.DatabaseCopy;
-import dev.parley.store.db.PinnedFiles;
-import dev.parley.store.db.PinnedFiles.Pinned;
-import dev.parley.store.db.PinnedFiles.Version;
+import dev.parley.node.store.db.DatabaseCopy;
+import dev.parley.node.store.db.PinnedFiles;
+import dev.parley.node.store.db.PinnedFiles.Pinned;
+import dev.parley.node.store.db.PinnedFiles.Version;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -22,13 +22,13 @@ final class DatabaseBackup {
 
   private final String name;
   private final Path directory;
-  private final Draft draft;
+  private final UnfinishedBackup draft;
   private final Transfer transfer;
 
   /** The tables that are in the draft. */
   private final Set<String> tables = new HashSet<>();
 
-  DatabaseBackup(String name, Path directory, Draft draft, Transfer transfer) {
+  DatabaseBackup(String name, Path directory, UnfinishedBackup draft, Transfer transfer) {
     this.name = name;
     this.directory = directory;
     this.draft = draft;

@@ -2,8 +2,8 @@ package dev.parley.node.backup;
 
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
-import dev.parley.files.FileDirectory;
 import dev.parley.node.backup.Manifest.Entry;
+import dev.parley.node.files.FileDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -44,7 +44,7 @@ public final class Restore {
   }
 
   /** Verifies each file while it copies it. After a failure, the directory is empty again. */
-  public static Manifest run(Backup backup, Path data, Progress progress) {
+  public static Manifest run(Backup backup, Path data, BackupProgress progress) {
     Restore restore = new Restore(backup, data);
     try {
       restore.run(progress);
@@ -54,7 +54,7 @@ public final class Restore {
     }
   }
 
-  private void run(Progress progress) throws IOException {
+  private void run(BackupProgress progress) throws IOException {
     if (!Files.exists(data)) {
       Path parent = data.toAbsolutePath().getParent();
       if (!Files.isDirectory(parent)) {
@@ -128,7 +128,7 @@ public final class Restore {
     }
   }
 
-  private void copy(Path files, Progress progress) throws IOException {
+  private void copy(Path files, BackupProgress progress) throws IOException {
     if (DiskSpace.isBelow(data, manifest.bytes())) {
       throw new BackupException(
           "not enough space in %s: the backup has %s, and %s are free"

@@ -20,11 +20,11 @@ final class Transfer {
   record Content(long size, String sha256) {}
 
   private final ByteBuffer buffer = ByteBuffer.allocate(256 << 10);
-  private final Progress progress;
+  private final BackupProgress progress;
   private long done;
   private long total;
 
-  Transfer(Progress progress) {
+  Transfer(BackupProgress progress) {
     this.progress = progress;
   }
 

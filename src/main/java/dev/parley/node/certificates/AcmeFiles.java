@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.http.tls.CertifiedKey;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.FailureText;
+import dev.parley.node.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,23 +126,23 @@ final class AcmeFiles {
   }
 
   /** The attempts so far. Those for another domain or authority don't count. */
-  Backoff backoff() {
+  OrderSchedule schedule() {
     try {
       JsonObject json = new JsonObject(Files.readString(attemptsFile));
-      return subject().equals(json.getString("for")) ? Backoff.of(json) : new Backoff();
+      return subject().equals(json.getString("for")) ? OrderSchedule.of(json) : new OrderSchedule();
     } catch (NoSuchFileException e) {
-      return new Backoff();
+      return new OrderSchedule();
     } catch (IOException | RuntimeException e) {
       LOG.warn(
           "ignoring {}: {}",
           attemptsFile,
           e instanceof IOException ? FailureText.of(e) : "it is damaged");
-      return new Backoff();
+      return new OrderSchedule();
     }
   }
 
-  void save(Backoff backoff) throws CertificateFailure {
-    write(attemptsFile, backoff.toJson().put("for", subject()).encodePrettily() + "\n");
+  void save(OrderSchedule schedule) throws CertificateFailure {
+    write(attemptsFile, schedule.toJson().put("for", subject()).encodePrettily() + "\n");
   }
 
   private String subject() {

@@ -1,10 +1,10 @@
 package dev.parley.node.certificates;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Warning;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.CertifiedKey;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -30,7 +30,7 @@ final class AcmeSource implements CertificateSource {
   private final Challenges challenges;
   private final InstantSource clock;
   private Authority authority;
-  private Backoff backoff;
+  private OrderSchedule schedule;
 
   /** Null while there is no certificate of this authority. */
   private Renewal renewal;
@@ -56,7 +56,7 @@ final class AcmeSource implements CertificateSource {
   @Override
   public void load() throws CertificateFailure {
     authority = new Authority(options, roots(), challenges, clock);
-    backoff = files.backoff();
+    schedule = files.schedule();
     AcmeFiles.Stored stored = files.certificate();
     if (stored != null) {
       served.set(stored.certified());
@@ -65,7 +65,7 @@ final class AcmeSource implements CertificateSource {
       LOG.info(
           "using the stored certificate for {}, valid until {}", options.domain(), validUntil());
     }
-    if (backoff.failure() != null
+    if (schedule.failure() != null
         && (renewal == null || clock.instant().isAfter(renewal.renewAt()))) {
       showFailure();
     }
@@ -84,26 +84,26 @@ final class AcmeSource implements CertificateSource {
   @Override
   public boolean isDue() {
     Instant now = clock.instant();
-    return backoff.isFromTheFuture(now)
+    return schedule.isFromTheFuture(now)
         || !now.isBefore(nextAttempt())
         || renewal != null && renewal.shouldAsk(now);
   }
 
   private Instant nextAttempt() {
-    Instant allowed = backoff.next(challenges.ways().size());
+    Instant allowed = schedule.next(challenges.ways().size());
     if (renewal == null || unsaved != null) {
       return allowed;
     }
     // With a wrong clock, or wrong advice from the authority, each new certificate is due at once.
     Duration third = CertificateChecks.lifetime(served.current()).dividedBy(3);
     Duration pause = Collections.min(List.of(third, BETWEEN_CERTIFICATES));
-    return Collections.max(List.of(allowed, renewal.renewAt(), backoff.lastSuccess().plus(pause)));
+    return Collections.max(List.of(allowed, renewal.renewAt(), schedule.lastSuccess().plus(pause)));
   }
 
   @Override
   public void update() throws InterruptedException {
-    if (backoff.isFromTheFuture(clock.instant())) {
-      backoff = new Backoff();
+    if (schedule.isFromTheFuture(clock.instant())) {
+      schedule = new OrderSchedule();
       renewal = renewal == null ? null : new Renewal(served.current(), clock.instant());
       failure = null;
     }
@@ -118,18 +118,18 @@ final class AcmeSource implements CertificateSource {
 
   /** A new certificate is stored before it is served, but served even if it cannot be stored. */
   private void attempt() throws InterruptedException {
-    backoff.attempting(clock.instant());
+    schedule.attempting(clock.instant());
     CertifiedKey issued = null;
     try {
       if (unsaved == null) {
-        files.save(backoff);
+        files.save(schedule);
         issued = obtain();
         unsaved = issued;
         renewal = new Renewal(issued, clock.instant());
       }
       files.save(unsaved);
-      backoff.succeeded(clock.instant());
-      files.save(backoff);
+      schedule.succeeded(clock.instant());
+      files.save(schedule);
       unsaved = null;
       failure = null;
     } catch (CertificateFailure e) {
@@ -137,7 +137,7 @@ final class AcmeSource implements CertificateSource {
         throw new InterruptedException();
       }
       boolean isOwn = e.code() == Warning.Code.CERTIFICATE_FILES;
-      backoff.failed(clock.instant(), e.warning(), isOwn ? Duration.ZERO : authority.retryAfter());
+      schedule.failed(clock.instant(), e.warning(), isOwn ? Duration.ZERO : authority.retryAfter());
       saveAfterFailure();
       showFailure();
     }
@@ -152,14 +152,14 @@ final class AcmeSource implements CertificateSource {
         files.accountKey(),
         renewal == null ? null : served.current().certificate(),
         () -> {
-          backoff.ordering(clock.instant());
-          files.save(backoff);
+          schedule.ordering(clock.instant());
+          files.save(schedule);
         });
   }
 
   private void saveAfterFailure() {
     try {
-      files.save(backoff);
+      files.save(schedule);
     } catch (CertificateFailure e) {
       // The next attempt begins with the same write, and reports it.
       LOG.debug("{}", e.getMessage());
@@ -167,7 +167,7 @@ final class AcmeSource implements CertificateSource {
   }
 
   private void showFailure() {
-    Warning why = backoff.failure();
+    Warning why = schedule.failure();
     Instant next = nextAttempt();
     boolean waits = next.isAfter(clock.instant());
     String again = waits ? "at " + CertificateChecks.text(next) : "now";

@@ -1,10 +1,13 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
-import dev.parley.http.tls.CertifiedKey;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.certificates.Challenges.Way;
 import dev.parley.node.certificates.Diagnosis.Rejection;
+import dev.parley.node.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -48,8 +51,7 @@ final class Authority {
   private static final String SHORT_LIVED = "shortlived";
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final long FIRST_POLL_MS = 250;
-  private static final long SLOWEST_POLL_MS = 4_000;
+  private static final Backoff POLLS = new Backoff(250, 4_000);
 
   /** Runs before each order, and may prevent it. */
   interface BeforeOrder {
@@ -245,17 +247,16 @@ final class Authority {
   /** Polls until the status is none of these, and returns it. */
   private Status await(PollableResource resource, Status... unfinished)
       throws AcmeException, CertificateFailure, InterruptedException {
-    long pauseMs = FIRST_POLL_MS;
+    int polls = 0;
     long waitedMs = 0;
     resource.fetch();
     while (Set.of(unfinished).contains(resource.getStatus())) {
-      long sleepMs = Math.max(pauseMs, retryAfter().toMillis());
+      long sleepMs = Math.max(POLLS.delay(polls++), retryAfter().toMillis());
       waitedMs += sleepMs;
       if (waitedMs > PATIENCE.toMillis()) {
         throw diagnosis().ofAuthority("does not finish the order within two minutes");
       }
       Thread.sleep(sleepMs);
-      pauseMs = Math.min(2 * pauseMs, SLOWEST_POLL_MS);
       resource.fetch();
     }
     return resource.getStatus();

@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
 import dev.parley.base.Malformed;
-import dev.parley.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.CertifiedKey;
 import io.netty.util.NetUtil;
 import java.security.GeneralSecurityException;
 import java.security.Signature;

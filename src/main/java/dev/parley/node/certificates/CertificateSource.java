@@ -1,6 +1,6 @@
 package dev.parley.node.certificates;
 
-import dev.parley.bus.Warning;
+import dev.parley.node.bus.Warning;
 
 /** Supplies the HTTPS listener with certificates. One thread at a time calls what blocks. */
 interface CertificateSource {

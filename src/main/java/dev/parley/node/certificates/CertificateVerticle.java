@@ -1,10 +1,10 @@
 package dev.parley.node.certificates;
 
-import dev.parley.bus.Warning;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.CannotStart;
 import dev.parley.node.FailureText;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
@@ -44,7 +44,7 @@ public final class CertificateVerticle extends VerticleBase {
   private final Listener listener;
   private final Path directory;
   private final InstantSource clock;
-  private final Expiry expiry;
+  private final CertificateExpiry expiry;
   private volatile CertificateSource source;
   private WorkerExecutor worker;
   private Future<Void> working = Future.succeededFuture();
@@ -59,7 +59,7 @@ public final class CertificateVerticle extends VerticleBase {
     this.listener = listener;
     this.directory = data.resolve("https");
     this.clock = clock;
-    this.expiry = new Expiry(listener.certificates(), options.domain(), clock);
+    this.expiry = new CertificateExpiry(listener.certificates(), options.domain(), clock);
   }
 
   @Override

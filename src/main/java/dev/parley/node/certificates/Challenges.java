@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.CertifiedKey;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;

@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
-import dev.parley.bus.Warning.Code;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.ConnectException;

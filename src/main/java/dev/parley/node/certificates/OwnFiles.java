@@ -1,10 +1,10 @@
 package dev.parley.node.certificates;
 
 import dev.parley.base.Malformed;
-import dev.parley.bus.Warning;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.CertifiedKey;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PrivateKey;

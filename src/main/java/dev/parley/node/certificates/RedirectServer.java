@@ -1,8 +1,8 @@
 package dev.parley.node.certificates;
 
-import dev.parley.http.server.ConnectionSettings;
-import dev.parley.netty.Channels;
-import dev.parley.netty.RequestDecoder;
+import dev.parley.base.netty.Channels;
+import dev.parley.base.netty.RequestDecoder;
+import dev.parley.node.http.server.ConnectionSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http1ServerConfig;

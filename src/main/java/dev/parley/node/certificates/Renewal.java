@@ -1,6 +1,6 @@
 package dev.parley.node.certificates;
 
-import dev.parley.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.CertifiedKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -59,7 +59,7 @@ public final class Cluster {
     }
     return Vertx.builder()
         .with(new VertxOptions(options).setEventBusOptions(bus(cluster)))
-        .withClusterManager(new RoutingTable(caches))
+        .withClusterManager(new RejoiningClusterManager(caches))
         .buildClustered()
         .onFailure(failure -> caches.stop());
   }
@@ -100,7 +100,7 @@ public final class Cluster {
     global.metrics().gauges(false).histograms(false);
     // The node leaves the cluster itself, when it has stopped.
     global.shutdown().hookBehavior(ShutdownHookBehavior.DONT_REGISTER);
-    for (String cache : RoutingTable.CACHES) {
+    for (String cache : RejoiningClusterManager.CACHES) {
       holder.newConfigurationBuilder(cache).clustering().cacheMode(CacheMode.REPL_SYNC);
     }
     // For the shared maps of a program that embeds a node.

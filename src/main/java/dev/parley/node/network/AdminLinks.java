@@ -1,12 +1,12 @@
 package dev.parley.node.network;
 
 import dev.parley.base.SecretFile;
-import dev.parley.bus.Invitation;
-import dev.parley.bus.Query;
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.RosterQuery;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.FailureText;
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;

@@ -1,17 +1,19 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Invitation;
-import dev.parley.bus.NetworkClient;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.Query;
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.Roster;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.JoinBudget;
 import dev.parley.client.ManyJoinsException;
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
@@ -29,14 +31,14 @@ final class EndedLinks {
   private final ThisNode node;
   private final Hash network;
   private final ReaderClient reader;
-  private final NetworkClient peers;
+  private final P2pClient peers;
   private final JoinBudget budget = new JoinBudget();
 
   EndedLinks(ThisNode node, Hash network) {
     this.node = node;
     this.network = network;
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
-    peers = new NetworkClient(node.vertx(), node.addresses(), System::nanoTime);
+    peers = new P2pClient(node.vertx(), node.addresses(), System::nanoTime);
   }
 
   /** Does nothing without the root key. */
@@ -54,7 +56,7 @@ final class EndedLinks {
   }
 
   /** A node that is catching up or cut off may lack joins, which its revocation would make void. */
-  private static boolean isInSync(Roster roster, NetworkState state) {
+  private static boolean isInSync(RosterSummary roster, NetworkState state) {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 
@@ -63,12 +65,11 @@ final class EndedLinks {
         .invitations(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(
             page -> {
-              Future<Void> done = Future.succeededFuture();
-              for (Invitation link : page.invitations()) {
-                if (link.author().equals(root.address()) && hasEnded(link)) {
-                  done = done.compose(earlier -> revokeWithinBudget(root, link));
-                }
-              }
+              List<Invitation> ended =
+                  page.invitations().stream()
+                      .filter(link -> link.author().equals(root.address()) && hasEnded(link))
+                      .toList();
+              Future<Void> done = AsyncLoop.forEach(ended, link -> revokeWithinBudget(root, link));
               return page.next() == null ? done : done.compose(all -> revoke(root, page.next()));
             });
   }

@@ -1,6 +1,6 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Refusal;
+import dev.parley.node.bus.Refusal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;

@@ -1,11 +1,12 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Roster;
-import dev.parley.bus.RosterWatch;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.WriterClient;
 import dev.parley.crypto.JoinLink;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.RosterWatch;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.WriterClient;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,6 +27,7 @@ public final class MembershipVerticle extends VerticleBase {
   private final ThisNode node;
   private final NetworkFile file;
   private final AdminLinks adminLinks;
+  private final Admissions admissions;
   private RetiredAdmins retiredAdmins;
   private RosterWatch watch;
 
@@ -33,6 +35,7 @@ public final class MembershipVerticle extends VerticleBase {
     this.node = node;
     this.file = file;
     this.adminLinks = new AdminLinks(node, file);
+    this.admissions = new Admissions(node, file.membership().network());
   }
 
   @Override
@@ -50,7 +53,7 @@ public final class MembershipVerticle extends VerticleBase {
     return watch == null ? Future.succeededFuture() : watch.close();
   }
 
-  private void rosterChanged(Roster roster) {
+  private void rosterChanged(RosterSummary roster) {
     retiredAdmins.check();
     appointAdmins();
   }
@@ -114,6 +117,12 @@ public final class MembershipVerticle extends VerticleBase {
         .future()
         .onFailure(e -> LOG.warn("cannot make a link for the first admin: {}", e.getMessage()))
         .otherwiseEmpty();
+  }
+
+  /** Makes a user a member of the private network. Any thread may call it. */
+  public Future<Void> admit(Address user) {
+    return Future.future(
+        done -> context.runOnContext(turn -> admissions.admit(user).onComplete(done)));
   }
 
   /** Null if the network has an admin, or if this node did not found it. */

@@ -1,7 +1,7 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.RosterQuery;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterQuery;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.util.List;

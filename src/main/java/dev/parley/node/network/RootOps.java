@@ -1,15 +1,16 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Outcome;
-import dev.parley.bus.Query;
-import dev.parley.bus.ReaderClient;
-import dev.parley.bus.Refusal;
-import dev.parley.bus.Submission.Source;
-import dev.parley.bus.WriterClient;
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.Author;
 import dev.parley.client.Change;
 import dev.parley.client.OpAttempts;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.WriterClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -128,11 +129,7 @@ final class RootOps implements OpAttempts.Target<Void> {
 
   @Override
   public Future<?> storeAll(List<MemberOp> chain) {
-    Future<Void> done = Future.succeededFuture();
-    for (MemberOp op : chain) {
-      done = done.compose(before -> store(op));
-    }
-    return done;
+    return AsyncLoop.forEach(chain, this::store);
   }
 
   @Override

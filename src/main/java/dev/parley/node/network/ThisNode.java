@@ -1,6 +1,6 @@
 package dev.parley.node.network;
 
-import dev.parley.bus.Addresses;
+import dev.parley.node.bus.Addresses;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.time.InstantSource;
  */
 public record ThisNode(Vertx vertx, NodeId id, Path data, InstantSource clock) {
 
-  Addresses addresses() {
+  public Addresses addresses() {
     return Addresses.of(id);
   }
 }

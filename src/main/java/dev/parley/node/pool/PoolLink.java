@@ -1,7 +1,5 @@
 package dev.parley.node.pool;
 
-import dev.parley.http.pool.Pool;
-import dev.parley.http.pool.PoolOptions;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -13,6 +11,8 @@ import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.node.http.pool.Pool;
+import dev.parley.node.http.pool.PoolOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -7,7 +7,6 @@ import { HOUR } from '../../base/time';
 import type { HeldFile } from '../../store/schema';
 import type { Store } from '../../store/store';
 import type { HeldFiles } from './held-files';
-import { deleteOldFiles, oldFileBytes } from './old-files';
 
 /** For so long the beginning of a file that exceeds the whole budget stays, so that its download can resume. */
 const RESUME_MS = HOUR;
@@ -97,9 +96,8 @@ export class Budget {
   /** @param days for how long the nodes keep files */
   async usage(days = Infinity): ReturnType<Files['usage']> {
     const table = this.store.tables.chat;
-    const byNumber = await oldFileBytes(this.store.db);
-    // No node has the files of earlier versions.
-    const expired = new Map(byNumber);
+    const byNumber = new Map<number, number>();
+    const expired = new Map<number, number>();
     for (const { chat, bytes, time } of await this.sentFiles()) {
       byNumber.set(chat, (byNumber.get(chat) ?? 0) + bytes);
       if (hasExpired(time, this.store.env.now(), days)) expired.set(chat, (expired.get(chat) ?? 0) + bytes);
@@ -118,7 +116,6 @@ export class Budget {
   async clear(chat?: ChatId): Promise<void> {
     const number = chat && this.store.tables.chat.numberOf(chat);
     const isMeant = (other: number): boolean => !chat || other === number;
-    await deleteOldFiles(this.store.db, isMeant);
     await this.held.delete((await this.sentFiles()).filter(file => isMeant(file.chat)));
     this.deleted();
   }

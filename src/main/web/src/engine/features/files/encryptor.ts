@@ -5,7 +5,7 @@ import { hex, utf8 } from '../../base/bytes';
 import { encodeContent, type Text } from '../../protocol/content';
 import { MAX_CONTENT } from '../../protocol/e2ee/sealed';
 import { isStorageFull, reportIfUnexpected, tolerate } from '../../base/errors';
-import { contentToSend, filesToSend, isEncrypted } from '../../store/messages/outgoing';
+import { contentToSend, isEncrypted } from '../../store/messages/outgoing';
 import { pacer } from '../../base/pace';
 import type { Session } from '../../sync/session';
 import type { Outgoing } from '../../store/documents';
@@ -13,7 +13,6 @@ import { LIST } from '../../store/held';
 import type { Budget } from './budget';
 import type { HeldFiles } from './held-files';
 import { type FileItem, fitted, heldName } from '../../protocol/files/item';
-import { oldFile } from './old-files';
 import { ID_BYTES, idOfBytes, indexesOf, pieceCount, sealPiece, sliceLength } from '../../protocol/files/pieces';
 
 const ANY_ID = '00'.repeat(32);
@@ -100,10 +99,7 @@ export class Encryptor {
     return this.session.store.tabs.exclusively(`encrypt-${id}`, work);
   }
 
-  /**
-   * Waits until the tab that has a message's files has encrypted them. If that tab was closed, the message fails. A
-   * file that an earlier version has left in the outbox is encrypted now.
-   */
+  /** Waits until the tab that has a message's files has encrypted them. If that tab was closed, the message fails. */
   async settle(id: string): Promise<void> {
     await this.running.get(id);
     await this.exclusively(id, async () => {
@@ -111,8 +107,7 @@ export class Encryptor {
       const found = await this.session.store.db.get('outgoing', id);
       this.table.putAll(new Map([[id, found]]));
       if (!found || found.value.problem || isEncrypted(found.value)) return;
-      const old = found.value.file && (await oldFile(this.session.store.db, found.value.file.hash));
-      await (old ? this.encrypt(found.value, [old]) : this.fail(id, { code: 'file_lost' }));
+      await this.fail(id, { code: 'file_lost' });
     });
   }
 
@@ -122,9 +117,9 @@ export class Encryptor {
     try {
       await this.held.deleteUnsent(id);
       const files: FileItem[] = [];
-      for (const [index, file] of filesToSend(outgoing)!.entries())
+      for (const [index, file] of outgoing.files!.entries())
         files.push({ ...fitted(file), ...(await this.encryptFile(outgoing, file, blobs[index]!)) });
-      await this.table.change(id, old => old && { ...old, files, file: undefined, problem: undefined });
+      await this.table.change(id, old => old && { ...old, files, problem: undefined });
       this.blobs.delete(id);
     } catch (e) {
       if (e instanceof Discarded) return;

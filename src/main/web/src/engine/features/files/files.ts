@@ -8,7 +8,7 @@ import { type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
 import { timeOf } from '../../protocol/records';
 import { isDeleted } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
-import { bytesToSend, filesToSend } from '../../store/messages/outgoing';
+import { bytesToSend } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
 import type { Status } from '../../store/status';
 import type { Written } from '../../store/store';
@@ -22,7 +22,6 @@ import { Encryptor } from './encryptor';
 import { FileApi } from './file-api';
 import { HeldFiles, nameOf, type Source } from './held-files';
 import { isInterrupted, MessageFile, type Parts } from './message-file';
-import { oldFile } from './old-files';
 import { Prefetcher } from './prefetcher';
 import { reuploader } from './upload-files';
 import { Uploads } from './uploads';
@@ -155,7 +154,7 @@ export class Files {
     if (!this.known.has(key)) {
       if (this.known.size >= KEPT_FILES) this.dropUnused();
       const outgoing = this.tables.outgoing.at(id).peek();
-      const { size = 0 } = (stored ? filesOf(stored) : outgoing && filesToSend(outgoing))?.[index] ?? {};
+      const { size = 0 } = (stored ? filesOf(stored) : outgoing?.files)?.[index] ?? {};
       const file = new MessageFile(size, () => this.locate(chat, id, index), this.parts);
       this.known.set(key, file);
       this.session.background(file.refresh());
@@ -167,7 +166,7 @@ export class Files {
   private async locate(chat: ChatId, id: MessageId, index: number): Promise<Source | Blob> {
     const outgoing = this.tables.outgoing.at(id).peek();
     if (outgoing) {
-      const item = filesToSend(outgoing)?.[index];
+      const item = outgoing.files?.[index];
       const unencrypted = this.encryptor.blob(id, index);
       if (unencrypted) return unencrypted;
       // Another tab is encrypting it.
@@ -180,10 +179,9 @@ export class Files {
     return this.sourceOf(filesOf(message)[index], place);
   }
 
-  private async sourceOf(item: FileItem | undefined, place: Omit<Source, 'item'>): Promise<Source | Blob> {
-    const found = item?.isOld ? await oldFile(this.session.store.db, item.id) : item && { ...place, item };
-    if (!found) throw new Unavailable('gone');
-    return found;
+  private sourceOf(item: FileItem | undefined, place: Omit<Source, 'item'>): Source {
+    if (!item || item.isOld) throw new Unavailable('gone');
+    return { ...place, item };
   }
 
   private filesIn(chat: ChatId, message: Message): MessageFile[] {

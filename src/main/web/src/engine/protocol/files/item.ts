@@ -100,19 +100,11 @@ export const decodeFileItem = (value: Uint8Array): FileItem | undefined =>
   });
 
 /** A file as earlier versions described it. */
-export interface OldFile extends Pick<Attachment, 'name' | 'size' | 'width' | 'height'> {
-  readonly hash: string;
-}
-
-export const oldItem = ({ hash: id, name, size, width, height }: OldFile): FileItem => ({
-  ...{ key: '', id, isOld: true },
-  ...{ name, size, width, height, milliseconds: 0, preview: '' },
-});
-
 export const decodeOldFileItem = (value: Uint8Array): FileItem | undefined =>
   decoding(value, reader => {
-    const [, hash, size] = [reader.take(32), hex(reader.take(32)), reader.uint(4)];
+    const [, id, size] = [reader.take(32), hex(reader.take(32)), reader.uint(4)];
     const [high, , width, height] = [reader.uint(2), reader.take(6), reader.uint(2), reader.uint(2)];
     if (size === 0 || size > MAX_OLD_FILE_BYTES || high > 0) return undefined;
-    return oldItem({ hash, size, width, height, name: fileName(fromUtf8(reader.rest())) });
+    const name = fileName(fromUtf8(reader.rest()));
+    return { key: '', id, isOld: true, name, size, width, height, milliseconds: 0, preview: '' };
   });

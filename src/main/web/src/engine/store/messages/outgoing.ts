@@ -5,7 +5,6 @@ import type { Environment } from '../../base/environment';
 import { type Content, DELETE, EDIT, REACTION, TEXT, TIMER } from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
-import { type FileItem, oldItem } from '../../protocol/files/item';
 import { ALL, type Markup } from '../../protocol/items';
 import { hlcAt } from '../../protocol/records';
 import type { Chat, Outgoing } from '../documents';
@@ -25,18 +24,14 @@ export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'menti
   mentions: mentions?.map(({ start, end, address = ALL }) => ({ start, end, user: address })),
 });
 
-export const filesToSend = ({ files, file }: Pick<Outgoing, 'files' | 'file'>): readonly FileItem[] | undefined =>
-  files ?? (file && [oldItem(file)]);
-
 export const bytesToSend = (outgoing: Outgoing): number =>
-  (filesToSend(outgoing) ?? []).reduce((sum, { size }) => sum + size, 0);
+  (outgoing.files ?? []).reduce((sum, { size }) => sum + size, 0);
 
 /** Whether the files of a message have their keys and ids. */
 export const isEncrypted = ({ files }: Outgoing): boolean => files !== undefined && files.every(({ id }) => id);
 
 /** Whether a message must wait for its files to reach the node. */
-export const needsUpload = (outgoing: Outgoing): boolean =>
-  filesToSend(outgoing) !== undefined && !outgoing.uploaded && !(outgoing.file && outgoing.signed);
+export const needsUpload = (outgoing: Outgoing): boolean => outgoing.files !== undefined && !outgoing.uploaded;
 
 interface Sending<C> {
   content(outgoing: Outgoing): C;
@@ -46,12 +41,12 @@ interface Sending<C> {
 
 const SENDING: { readonly [C in Content as C['type']]: Sending<C> } = {
   [TEXT]: {
-    content: ({ text, markup, replyTo, forwarded, timer, ...more }) => ({
+    content: ({ text, markup, replyTo, forwarded, timer, files }) => ({
       type: TEXT,
       text,
       ...markup,
       replyTo,
-      files: filesToSend(more),
+      files,
       forwarded,
       timer,
     }),

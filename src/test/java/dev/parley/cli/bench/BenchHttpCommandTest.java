@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.ApiNode;
-import dev.parley.http.server.RateLimit;
+import dev.parley.node.http.server.RateLimit;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;

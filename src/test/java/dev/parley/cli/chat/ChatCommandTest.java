@@ -124,7 +124,7 @@ class ChatCommandTest {
     assertThat(as("bob", "search", "koln", "GRUSSE").out()).startsWith(alice).hasLineCount(1);
     JsonObject found = json(as("bob", "search", "köln", "--json"));
     assertThat(found.getString("text")).isEqualTo("Grüße aus Köln");
-    assertThat(as("alice", "search", "köln").out()).isEmpty();
+    assertThat(as("alice", "search", "köln").out()).startsWith(bob).hasLineCount(1);
 
     assertThat(as("bob", "forget").code()).isEqualTo(2);
     assertThat(as("bob", "forget", alice).code()).isZero();
@@ -264,6 +264,52 @@ class ChatCommandTest {
     String copy = shell().run("key", "export", "--key", file("alice")).out();
     Files.writeString(Path.of(file("laptop")), copy);
     assertThat(as("laptop", "read", bob).out()).contains("for all devices");
+  }
+
+  private String linkToNewGroup() {
+    String group = as("alice", "group", "create", "Alerts").out().strip();
+    return as("alice", "group", "link", group).lines().get(0);
+  }
+
+  @Test
+  void the_command_that_join_suggests_works_also_with_a_copy_of_the_key_file() throws Exception {
+    Result joined = shell().run("chat", "--key", file("bob"), "join", linkToNewGroup());
+
+    String suggested = joined.err().replaceFirst("(?s).*from a script: parley ", "").strip();
+    assertThat(suggested).doesNotContain("--node");
+    assertThat(shell().run(suggested.split(" ")).out()).startsWith("accepted");
+    Files.copy(Path.of(file("bob")), Path.of(file("ci")));
+    assertThat(shell().environment("PARLEY_KEY", file("ci")).run("chat", "inbox").out())
+        .contains("you> TEXT");
+  }
+
+  @Test
+  void join_asks_a_person_for_a_name_until_it_is_valid_and_only_once() {
+    String link = linkToNewGroup();
+    Shell person = shell().typing().input("x".repeat(65) + "\nBob\n");
+
+    assertThat(as(person, "bob", "join", link).err()).contains("Your name", "64");
+
+    assertThat(as("bob", "name").out().strip()).isEqualTo("Bob");
+    assertThat(as(person, "bob", "join", linkToNewGroup()).err()).doesNotContain("Your name");
+  }
+
+  @Test
+  void an_option_counts_more_than_the_environment_and_that_more_than_the_key_file() {
+    as("bob", "join", linkToNewGroup());
+    Shell elsewhere =
+        shell()
+            .environment("PARLEY_NODE", "http://127.0.0.1:9/elsewhere")
+            .environment("PARLEY_KEY", file("bob"));
+
+    assertThat(elsewhere.run("key", "show").out().strip()).isEqualTo(bob);
+    assertThat(elsewhere.run("key", "show", "--key", file("alice")).out().strip()).isEqualTo(alice);
+    assertThat(elsewhere.run("chat", "name", "Bob").err()).contains("127.0.0.1:9");
+    assertThat(elsewhere.run("network", "members").err()).contains("127.0.0.1:9");
+    assertThat(as(elsewhere, "bob", "name", "Bob").code()).isZero();
+    Result wrong = elsewhere.environment("PARLEY_NODE", "no url").run("chat", "inbox");
+    assertThat(wrong.code()).isEqualTo(2);
+    assertThat(wrong.err()).contains("PARLEY_NODE");
   }
 
   @Test

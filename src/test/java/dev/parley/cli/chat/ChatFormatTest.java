@@ -2,8 +2,8 @@ package dev.parley.cli.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.shell.TimeText;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.shell.TimeText;
 import java.time.Instant;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;

@@ -107,12 +107,14 @@ class HistoryCommandsTest {
     assertThat(ok("new/key", "restore", file("backup"), "--light", "--json").out())
         .contains(alice, "\"messages\":2");
 
-    ok("new/key", "send", bob, "from the new machine", "--committed");
-    assertThat(ok("bob", "read", alice).out()).contains("from the new machine");
+    String online = url;
     url = "http://127.0.0.1:9";
     assertThat(ok("new/key", "read", bob, "--json").out())
         .contains("tea?", "five")
         .doesNotContain("door code", "\"sig\"");
+    url = online;
+    ok("new/key", "send", bob, "from the new machine", "--committed");
+    assertThat(ok("bob", "read", alice).out()).contains("from the new machine");
   }
 
   @Test

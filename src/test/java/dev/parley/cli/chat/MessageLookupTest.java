@@ -3,19 +3,22 @@ package dev.parley.cli.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
-import dev.parley.shell.BlockingClient;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -35,7 +38,7 @@ class MessageLookupTest {
     try (ApiNode node = ApiNode.start(data);
         BlockingClient link =
             BlockingClient.blocking(
-                ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store))) {
+                ClientOptions.of(node.url(), alice), TestStorage.withKeys(store))) {
       FileUpload file = FileUpload.of("old.txt", new byte[10]);
       link.await(link.chat().send(self, Outgoing.of("").withFile(file)));
       // A page ends after eight messages of this size.
@@ -67,7 +70,12 @@ class MessageLookupTest {
       link.await(link.chat().files().withdraw(self, List.of(message.files().get(0))));
 
       assertThatThrownBy(
-              () -> lookup.save(message, home, new ProgressLines(line -> {}), (file, path) -> {}))
+              () ->
+                  lookup.save(
+                      message,
+                      home,
+                      new ProgressLines(new PrintWriter(new StringWriter())),
+                      (file, path) -> {}))
           .hasMessageContaining("does not have a.txt");
 
       assertThat(home.resolve("b.txt")).hasBinaryContent(new byte[] {2});

@@ -6,7 +6,7 @@ import dev.parley.cli.DirectConversation;
 import dev.parley.cli.DirectConversation.Running;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.direct.RawPeer;
+import dev.parley.neighbours.direct.RawPeer;
 import dev.parley.node.HostPort;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.http.WebClientVerticle;
 import dev.parley.node.Parley;
+import dev.parley.node.http.WebClientVerticle;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RandomRecords;
 import io.vertx.core.Vertx;

@@ -4,19 +4,19 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
-import dev.parley.bus.GroupOpsPage;
-import dev.parley.bus.Query;
 import dev.parley.cli.Shell;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
-import dev.parley.client.Draft.Conditions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Draft.Conditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.GroupOpsPage;
+import dev.parley.node.bus.Query;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
@@ -94,10 +94,10 @@ class DeletedTextsTest {
     Draft grant =
         Draft.control(17, Bytes.of(new byte[] {1})).with(Directive.to(List.of(bensAddress)));
     Conditions believed = new Conditions(null, rosterCursor(), Map.of(), null);
-    await(ada.send(ben, grant, WriteConcern.COMMITTED, 0, believed));
+    await(ada.send(ben, grant, WriteConcern.COMMITTED, believed));
     network.addPerson(Role.MEMBER);
 
-    Throwable refusal = Wait.failure(ada.send(ben, grant, WriteConcern.COMMITTED, 0, believed));
+    Throwable refusal = Wait.failure(ada.send(ben, grant, WriteConcern.COMMITTED, believed));
 
     assertThat(((ApiException) refusal).problem().getJsonArray("changed"))
         .containsExactly("roster");

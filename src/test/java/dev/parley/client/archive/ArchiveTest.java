@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.SecretFile;
-import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.chat.ChatExport;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.StoredKeys;
-import dev.parley.client.history.HistoryDump;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -31,7 +29,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +43,7 @@ class ArchiveTest {
   private final Recipient ben = Recipient.parse(json(3).getString("peer"));
   private final JsonArray dialog = json(4).getJsonArray("messages");
   private ChatStorage storage;
+  private Address user;
 
   @BeforeEach
   void create() {
@@ -53,8 +51,8 @@ class ArchiveTest {
   }
 
   private ChatStorage storage(SigningKey key) {
-    return ChatStorage.beside(directory.resolve("key"), key)
-        .withHistory(LocalHistory.in(directory.resolve("history"), key).withClock(() -> NOW));
+    user = key.address();
+    return TestStorage.beside(directory.resolve(key.address().toString()), key);
   }
 
   private JsonObject json(int record) {
@@ -74,7 +72,7 @@ class ArchiveTest {
 
   private JsonObject export() throws IOException {
     StringWriter out = new StringWriter();
-    ChatExport.of(storage, ben).writeJson(out);
+    ChatExport.of(storage, user, ben).writeJson(out);
     return new JsonObject(out.toString());
   }
 
@@ -115,9 +113,7 @@ class ArchiveTest {
             "\"name\":\"Ben\"",
             "\"reply_to\":\"a1a1",
             "\"size\":19");
-    assertThat(storage.history().conversations())
-        .extracting(Conversation::title)
-        .containsExactly("Rowing club", "");
+    assertThat(storage.chats().all()).hasSize(2);
   }
 
   @Test
@@ -126,11 +122,16 @@ class ArchiveTest {
     Path file = directory.resolve("saved");
     Archive.save(file, Vectors.PASSPHRASE, ada, storage, share -> {});
 
-    json(0).put("covered", new JsonArray());
+    List<JsonObject> saved = Vectors.records(Files.readAllBytes(file));
+    json(0)
+        .put("covered", new JsonArray())
+        .put("saved", saved.get(0).getJsonObject("json").getLong("saved"));
     JsonArray people = json(2).getJsonArray("people");
     people.add(people.remove(0));
-    assertThat(Vectors.records(Files.readAllBytes(file)))
-        .containsExactlyInAnyOrderElementsOf(records.subList(0, 9));
+    // Each text is followed by its changes. A change without a text is left out.
+    dialog.remove(6);
+    dialog.add(3, dialog.remove(1));
+    assertThat(saved).containsExactlyInAnyOrderElementsOf(records.subList(0, 9));
     assertThat(SecretFile.isOpenToOthers(file)).isFalse();
   }
 
@@ -152,7 +153,7 @@ class ArchiveTest {
     restore(Vectors.list("records"));
 
     assertThat(texts()).startsWith("deleted");
-    assertThat(HistoryDump.of(directory.resolve("history"), ada)).doesNotContain("clock");
+    assertThat(TestStorage.dump(storage)).doesNotContain("clock");
   }
 
   @Test
@@ -161,9 +162,7 @@ class ArchiveTest {
     storage.shared().merge(List.of(new MapEntry(8, Address.parse(ben.toString()), NOW, upTo)), NOW);
     restore(records);
 
-    assertThat(HistoryDump.of(directory.resolve("history"), ada))
-        .contains("welcome")
-        .doesNotContain("clock");
+    assertThat(TestStorage.dump(storage)).contains("welcome").doesNotContain("clock");
   }
 
   @Test
@@ -221,24 +220,6 @@ class ArchiveTest {
 
     assertThatThrownBy(() -> restore(records))
         .hasFieldOrPropertyWithValue("reason", ArchiveException.Reason.OTHER_USER);
-    assertThat(directory.toFile().list()).containsExactly("archive");
-  }
-
-  @Test
-  @Tag("slow")
-  void a_history_that_has_no_room_for_all_messages_says_so() {
-    for (int i = 0; i < 600; i++) {
-      JsonObject record = records.get(4).copy();
-      JsonObject large =
-          dialog
-              .getJsonObject(0)
-              .copy()
-              .put("msg_id", "%064x".formatted(i))
-              .put("text", "a".repeat(60_000));
-      record.getJsonObject("json").put("messages", JsonArray.of(large));
-      records.add(9, record);
-    }
-
-    assertThatThrownBy(() -> restore(records)).hasMessageContaining("has no room");
+    assertThat(TestStorage.dump(storage)).isEmpty();
   }
 }

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.history.FetchProgress;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.store.FetchProgress;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -63,9 +64,8 @@ class BackfillTest {
   /** A new program fetches so many pages of two messages, and ends. */
   private FetchProgress fetchPages(int pages) {
     AtomicInteger left = new AtomicInteger(pages);
-    return await(
-        new Backfill(ada.start(ada.storage), 2, progress -> {}, () -> left.getAndDecrement() > 0)
-            .run(chat -> true));
+    return new Backfill(ada.start(ada.storage).reader(), 2, () -> left.getAndDecrement() > 0)
+        .fetchAll(chat -> true, progress -> {});
   }
 
   private void days(int days) {
@@ -81,7 +81,7 @@ class BackfillTest {
     fellow.says(ada.dialog, "boat of a fellow");
     ben.says(ada.dialog, "boat of Ben");
     all.user().says(ada.dialog, "boat of a stranger");
-    assertThat(ada.storage.history().fetched().isComplete()).isFalse();
+    assertThat(ada.storage.coverage().progress().isComplete()).isFalse();
 
     assertThat(fetchAll().isComplete()).isTrue();
 
@@ -90,16 +90,16 @@ class BackfillTest {
   }
 
   @Test
-  void the_newest_come_first_and_the_next_program_resumes() {
+  void the_newest_come_first_and_the_next_program_gets_the_rest() {
     IntStream.rangeClosed(1, 5).forEach(i -> ben.says(ada.dialog, "boat " + i));
 
     FetchProgress first = fetchPages(1);
     assertThat(first.isComplete()).isFalse();
-    assertThat(ada.storage.history().fetched()).isEqualTo(first);
+    assertThat(ada.storage.coverage().progress()).isEqualTo(first);
     assertThat(ada.finds("boat")).containsExactly("boat 5", "boat 4");
 
-    assertThat(fetchPages(1).reached()).isBefore(first.reached());
-    assertThat(ada.finds("boat")).hasSize(4);
+    assertThat(fetchAll().isComplete()).isTrue();
+    assertThat(ada.finds("boat")).hasSize(5);
   }
 
   @Test
@@ -127,8 +127,8 @@ class BackfillTest {
     fetchAll();
     assertThat(ada.finds("boat")).containsExactly("boat two");
 
-    ada.storage.history().forget(ben.dialog);
-    assertThat(ada.storage.history().fetched().isComplete()).isFalse();
+    ada.storage.forget(ben.dialog, ada.address);
+    assertThat(ada.storage.coverage().progress().isComplete()).isFalse();
     fetchAll();
     assertThat(ada.finds("boat")).containsExactly("boat two");
   }
@@ -155,7 +155,9 @@ class BackfillTest {
   void locked_messages_are_fetched_again_when_the_device_gets_the_secret() {
     ben.says(ada.dialog, "boat");
     days(3);
-    await(ada.start(ada.storage.withKeys(DeviceStore.inMemory())).fetchAll(progress -> {}));
+    await(
+        ada.start(TestStorage.withKeys(ada.storage, DeviceStore.inMemory()))
+            .fetchAll(progress -> {}));
     assertThat(ada.finds("boat")).isEmpty();
 
     fetchAll();
@@ -176,8 +178,8 @@ class BackfillTest {
     assertThat(after.missing())
         .containsExactly(
             new FetchProgress.Period(before.listed(), after.listed().minus(Duration.ofDays(365))));
-    assertThat(ada.storage.history().fetchNotes().takeUntold()).contains(after.missing().get(0));
-    assertThat(ada.storage.history().fetchNotes().takeUntold()).isEmpty();
+    assertThat(ada.storage.coverage().takeUntold()).contains(after.missing().get(0));
+    assertThat(ada.storage.coverage().takeUntold()).isEmpty();
   }
 
   @Test

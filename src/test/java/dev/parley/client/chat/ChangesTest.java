@@ -6,17 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.client.ApiException;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Hash;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,12 +63,14 @@ class ChangesTest {
     for (ChatClient client : List.of(bob.chat, bob.withoutHistory())) {
       ChatPage page = page(client, alice.dialog, MessageFilter.latest(3));
 
-      assertThat(page.all())
-          .extracting(ChatMessage::text, ChatMessage::deletedBy, one -> one.editedAt() != null)
-          .containsExactly(tuple("which?", null, false), tuple("the plan", null, true));
+      // Only a device that had the deleted text shows its place.
+      List<ChatMessage> texts = page.all().stream().filter(one -> one.deletedBy() == null).toList();
+      assertThat(texts)
+          .extracting(ChatMessage::text, one -> one.editedAt() != null)
+          .containsExactly(tuple("which?", false), tuple("the plan", true));
 
-      assertThat(page.all().get(0).quote().text()).isEqualTo("the plan");
-      assertThat(page.all().get(1).reactions().counts())
+      assertThat(texts.get(0).quote().text()).isEqualTo("the plan");
+      assertThat(texts.get(1).reactions().counts())
           .containsExactly(new Reactions.Count("🎉", 1, true));
     }
   }
@@ -184,7 +187,7 @@ class ChangesTest {
     assertThat(await(bob.chat.search("dinner", crew, alice.address, all)).all())
         .extracting(ChatMessage::id)
         .containsExactly(id);
-    assertThat(bob.storage.search("", null, bob.address, all).all())
+    assertThat(await(bob.chat.search("", null, bob.address, all)).all())
         .extracting(ChatMessage::text)
         .containsExactly("dinner then");
   }
@@ -255,7 +258,7 @@ class ChangesTest {
   void a_new_device_finds_the_timer_of_a_dialog_before_it_sends() {
     await(alice.chat.setTimer(bob.dialog, Duration.ofDays(1)));
     alice.says(bob.dialog, "later");
-    ChatClient device = bob.start(ChatStorage.inMemory().withKeys(bob.storage.keys()));
+    ChatClient device = bob.start(TestStorage.withKeys(bob.storage.keys()));
 
     await(device.send(alice.dialog, Outgoing.of("mine too").withConcern(WriteConcern.COMMITTED)));
     await(device.setTimer(alice.dialog, Duration.ZERO));

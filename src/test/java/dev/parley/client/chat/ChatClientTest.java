@@ -1,18 +1,17 @@
 package dev.parley.client.chat;
 
 import static dev.parley.Wait.await;
-import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
@@ -48,14 +47,6 @@ class ChatClientTest {
   }
 
   @Test
-  void a_search_without_a_history_fails() {
-    ChatClient forgetful = chatters.user().start(ChatStorage.inMemory());
-
-    assertThat(failure(forgetful.search("lunch", MessageFilter.latest(1))))
-        .hasMessageContaining("keeps no history");
-  }
-
-  @Test
   void a_reply_quotes_the_message_that_it_answers() {
     Hash question = alice.says(bob.dialog, "tea?");
     bob.replies(alice.dialog, question, "yes");
@@ -82,7 +73,7 @@ class ChatClientTest {
   @Test
   void a_live_reply_quotes_a_message_from_before_the_start() throws InterruptedException {
     Hash question = alice.says(bob.dialog, "tea?");
-    Events events = new Events(alice.start(alice.storage.withHistory(null)));
+    Events events = new Events(alice.withoutHistory());
 
     bob.replies(alice.dialog, question, "yes");
 
@@ -198,7 +189,7 @@ class ChatClientTest {
         .singleElement()
         .matches(read -> read.text().equals("no") && !read.quote().isKnown());
     assertThat(page.readPosition()).isGreaterThan(page.all().get(0).hlc());
-    assertThat(alice.inbox()).singleElement().matches(line -> line.last() == null);
+    assertThat(alice.inbox()).singleElement().matches(line -> line.last().text().equals("no"));
   }
 
   @Test

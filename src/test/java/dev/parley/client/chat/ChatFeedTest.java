@@ -4,12 +4,12 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.protocol.Message;
 import io.vertx.core.json.JsonArray;
@@ -29,7 +29,11 @@ class ChatFeedTest {
       Recipient crew = alice.createsGroup(bob);
 
       alice.says(crew, "needs the key");
-      Message text = alice.reads(crew).get(0).read().record();
+      Message text =
+          await(alice.chat.encrypted().messages(crew, MessageFilter.latest(1)))
+              .messages()
+              .get(0)
+              .record();
       Message grant =
           await(
                   bob.chat
@@ -40,12 +44,11 @@ class ChatFeedTest {
               .get(0);
       ChatClient client =
           ChatClient.of(ParleyClient.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
-      ChatFeed feed = new ChatFeed(client.encrypted(), client.reader());
+      ChatFeed feed = new ChatFeed(client.reader(), client.devices(), false, () -> {});
       late.change(crew.path() + "/messages", page -> page.put("messages", new JsonArray()));
 
-      List<ChatEvent> first = await(feed.apply(new LiveEvent.NewMessage(null, crew, false, text)));
-      List<ChatEvent> second =
-          await(feed.apply(new LiveEvent.NewMessage(null, crew, false, grant)));
+      List<ChatEvent> first = feed.apply(new LiveEvent.NewMessage(null, crew, false, text));
+      List<ChatEvent> second = feed.apply(new LiveEvent.NewMessage(null, crew, false, grant));
 
       assertThat(first)
           .singleElement()

@@ -29,13 +29,7 @@ class ChatModelTest {
   private final User alice = chatters.user();
   private final User mallory = chatters.user();
 
-  /** A lock stands for the model's one thread. */
-  private final Executor thread =
-      task -> {
-        synchronized (this) {
-          task.run();
-        }
-      };
+  private final Executor thread = new LockAsThread();
 
   /** The chats for which the bell has rung. */
   private final List<Recipient> announced = new ArrayList<>();

@@ -14,7 +14,7 @@ class ChatTest {
 
   @Test
   void a_message_whose_key_came_late_becomes_readable() {
-    Entry readable = stage.writes(ada, "here it is");
+    ChatMessage readable = stage.writes(ada, "here it is");
     ada.add(List.of(readable.withRemark("waiting for the key")));
     assertThat(ada.entries()).doesNotContain(readable);
 
@@ -25,8 +25,8 @@ class ChatTest {
 
   @Test
   void a_reply_gets_its_quote_when_the_earlier_page_is_loaded() {
-    Entry question = stage.answers(ada, "tea?");
-    ada.remove(question);
+    ChatMessage question = stage.answers(ada, "tea?");
+    ada.unload();
     stage.replies(ada, Quote.unknown(question.id()), "yes");
 
     ada.add(List.of(question));

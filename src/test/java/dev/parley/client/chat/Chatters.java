@@ -5,18 +5,18 @@ import static dev.parley.Wait.await;
 import dev.parley.Wait;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.client.history.HistoryDump;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class Chatters implements AutoCloseable {
 
   final Vertx vertx = Vertx.vertx();
-  private final Path directory;
+
   final TestClock clock = new TestClock();
   ApiNode node;
 
@@ -48,7 +48,7 @@ final class Chatters implements AutoCloseable {
   }
 
   Chatters(Path directory, Duration retention) {
-    this.directory = directory;
+
     this.node = ApiNode.keeping(retention, directory.resolve("node"), clock);
   }
 
@@ -57,9 +57,7 @@ final class Chatters implements AutoCloseable {
     final SigningKey key = SigningKey.random();
     final Address address = key.address();
     final Recipient dialog = new Recipient.Peer(address);
-    final ChatStorage storage =
-        ChatStorage.inMemory()
-            .withHistory(LocalHistory.in(directory.resolve(address.toString()), key));
+    final ChatStorage storage = ChatStorage.inMemory();
     final ChatClient chat;
 
     User() {
@@ -104,14 +102,14 @@ final class Chatters implements AutoCloseable {
           .key();
     }
 
-    /** Another program of this user, which has seen nothing yet and keeps no history. */
+    /** Another program of this user, which has seen nothing yet. */
     ChatClient withoutHistory() {
-      return start(storage.withHistory(null));
+      return start(TestStorage.withKeys(storage.keys()));
     }
 
-    /** All files of the history, decrypted. */
+    /** All that the storage has, decrypted. */
     String files() {
-      return HistoryDump.of(directory.resolve(address.toString()), key);
+      return TestStorage.dump(storage);
     }
 
     List<String> finds(String words) {
@@ -147,7 +145,11 @@ final class Chatters implements AutoCloseable {
     final ChatEvent ready;
 
     Events(ChatClient client) throws InterruptedException {
-      client.events().handler(events::add);
+      this(client, null);
+    }
+
+    Events(ChatClient client, String after) throws InterruptedException {
+      client.events(after).handler(events::add);
       ready = next();
     }
 
@@ -155,8 +157,13 @@ final class Chatters implements AutoCloseable {
       return Wait.next(events);
     }
 
+    <T extends ChatEvent> T next(Class<T> type) throws InterruptedException {
+      ChatEvent event = next();
+      return type.isInstance(event) ? type.cast(event) : next(type);
+    }
+
     ChatMessage nextMessage() throws InterruptedException {
-      return next() instanceof ChatEvent.Received received ? received.message() : nextMessage();
+      return next(ChatEvent.Received.class).message();
     }
   }
 

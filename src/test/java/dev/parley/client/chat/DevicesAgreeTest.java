@@ -8,15 +8,16 @@ import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Draft;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -183,7 +184,7 @@ class DevicesAgreeTest {
     List<Address> listed = new ArrayList<>();
     String after = null;
     do {
-      ConversationPage page = await(phone.conversations(InboxFilter.ACCEPTED, 1, after)).page();
+      ConversationPage page = await(phone.conversations(InboxFilter.ACCEPTED, 77, after)).page();
       page.conversations().forEach(row -> listed.add(row.peer()));
       after = page.next();
     } while (after != null);

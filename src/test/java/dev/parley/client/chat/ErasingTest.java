@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
-import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
-import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,27 +96,13 @@ class ErasingTest {
     Hash id = alice.says(bob.dialog, "secret words");
     await(alice.chat.edit(bob.dialog, id, "secret edit", Markup.NONE));
     alice.sends(bob.dialog, new Content.Delete(List.of(id)));
-    List<ReadMessage> all =
-        await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(9))).messages();
+    List<Message> all =
+        await(bob.chat.encrypted().plain().messages(alice.dialog, MessageFilter.latest(9)))
+            .messages();
 
-    for (int index : new int[] {1, 0, 2, 1, 2}) {
-      bob.storage.history().add(List.of(all.get(index)));
-      assertThat(bob.files()).doesNotContain("secret");
-    }
-  }
-
-  @Test
-  void a_list_that_arrives_after_a_delete_does_not_bring_the_preview_back() {
-    Hash id = alice.says(bob.dialog, "secret words");
-    List<Conversation> outdated = bob.inbox();
-    alice.sends(bob.dialog, new Content.Delete(List.of(id)));
-    List<ReadMessage> all =
-        await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(9))).messages();
-
-    // First the device has only the delete, then also its target.
-    for (ReadMessage read : all) {
-      bob.storage.history().add(List.of(read));
-      bob.storage.history().addConversations(outdated);
+    bob.chat.reader().sync.arrived(alice.dialog, all.get(1));
+    for (int index : new int[] {0, 1, 2, 1, 2}) {
+      bob.chat.reader().sync.arrived(alice.dialog, all.get(index));
       assertThat(bob.files()).doesNotContain("secret");
     }
   }

@@ -3,10 +3,10 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
 import java.io.IOException;
@@ -42,14 +42,11 @@ class ExportInjectionAttackTest {
           Content.Text.of("**a" + evil + "b**\n```\n" + evil + "\n```")
               .withMarkup(new Markup(true, List.of())));
       ada.says(group, "%s &amp;");
-      ChatStorage storage =
-          ChatStorage.beside(directory.resolve("key"), ada.key)
-              .withKeys(ada.storage.keys())
-              .withHistory(ada.storage.history());
-      await(ada.start(storage).fetchAll(progress -> {}));
+
+      await(ada.chat.fetchAll(progress -> {}));
       StringWriter page = new StringWriter();
 
-      ChatExport.of(storage, group).writePage(page, ZoneOffset.UTC);
+      ChatExport.of(ada.storage, ada.address, group).writePage(page, ZoneOffset.UTC);
 
       assertThat(page.toString())
           .doesNotContain("<img")

@@ -3,12 +3,12 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;

@@ -4,12 +4,14 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Draft;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Draft;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
@@ -118,7 +120,7 @@ class ForgedSettingsAttackTest {
 
   @Test
   void a_flood_of_entries_leaves_room_in_the_file_for_the_users_own_changes() {
-    ChatStorage storage = ChatStorage.beside(directory.resolve("key"), ada.key);
+    ChatStorage storage = TestStorage.beside(directory.resolve("key"), ada.key);
     Bytes large = Bytes.of(new byte[1_024]);
     storage
         .shared()

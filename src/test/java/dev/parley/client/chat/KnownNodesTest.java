@@ -11,13 +11,14 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.store.Records;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
-import dev.parley.store.Records;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class KnownNodesTest {
   private ChatClient learningClient() {
     ChatClient chat = ChatClient.create(vertx, ClientOptions.of(home, ada), storage);
     await(chat.conversations(InboxFilter.ALL, 1, null));
-    await().ignoreExceptions().until(() -> !storage.nodes().read().isEmpty());
+    await().ignoreExceptions().until(() -> !storage.document("nodes").read().isEmpty());
     return chat;
   }
 

@@ -3,10 +3,10 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
@@ -37,13 +37,7 @@ class LiveChangesTest {
     chatters.close();
   }
 
-  /** A lock stands for the model's one thread. */
-  private final Executor thread =
-      task -> {
-        synchronized (this) {
-          task.run();
-        }
-      };
+  private final Executor thread = new LockAsThread();
 
   private final ChatModel model =
       new ChatModel(alice.chat, thread, new ChatModel.Listener() {}, true);
@@ -70,7 +64,7 @@ class LiveChangesTest {
     await().untilAsserted(() -> thread.execute(assertion));
   }
 
-  private Entry entry(Hash id) {
+  private ChatMessage entry(Hash id) {
     return chat.entry(id).orElseThrow(AssertionError::new);
   }
 
@@ -116,7 +110,9 @@ class LiveChangesTest {
             model.delete(chat, List.of(entry(wrong)));
             model.setTimer(chat, Duration.ofDays(1));
 
-            assertThat(chat.entries()).extracting(Entry::text).containsExactly("the plan", "");
+            assertThat(chat.entries())
+                .extracting(ChatMessage::text)
+                .containsExactly("the plan", "");
             assertThat(entry(typo).reactions().counts()).hasSize(1);
             assertThat(chat.timer()).isEqualTo(Duration.ofDays(1));
           });
@@ -163,7 +159,7 @@ class LiveChangesTest {
 
     eventually(
         () -> {
-          assertThat(chat.entries()).extracting(Entry::id).containsExactly(reply);
+          assertThat(chat.entries()).extracting(ChatMessage::id).containsExactly(reply);
           assertThat(entry(reply).quote().isKnown()).isFalse();
         });
     // The files cannot be read while one of them is being replaced.

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NewKey;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
@@ -53,10 +53,10 @@ class LockOutTest {
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     doraKey = club.network.addPerson(Role.MEMBER);
-    doraStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("old"), doraKey));
+    doraStorage = Club.storage();
     dora = club.chat(doraKey, doraStorage);
     await(dora.encrypted().setName("Dora"));
-    nextStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("new"), nextKey));
+    nextStorage = Club.storage();
     next = club.chat(nextKey, nextStorage);
   }
 

@@ -3,12 +3,13 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.cli.chat.screen.ContentText;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.nio.file.Path;
@@ -113,6 +114,8 @@ class MisleadingMentionAttackTest {
   }
 
   private String storedPreview() {
-    return bob.storage.history().conversations().get(0).last().text();
+    Content said =
+        bob.chat.reader().view().row(bob.storage.chats().get(mallory.dialog)).last().content();
+    return Markdown.withLabels(said.text(), said.markup(), mention -> "@" + mention.user());
   }
 }

@@ -27,13 +27,7 @@ class ModelFilesTest {
   private final User bob = chatters.user();
   private final List<String> refused = new ArrayList<>();
 
-  /** A lock stands for the model's one thread. */
-  private final Executor thread =
-      task -> {
-        synchronized (this) {
-          task.run();
-        }
-      };
+  private final Executor thread = new LockAsThread();
 
   private final ChatModel.Listener listener =
       new ChatModel.Listener() {
@@ -74,7 +68,7 @@ class ModelFilesTest {
       thread.execute(() -> assertThat(model.cancel(chat)).isTrue());
 
       eventually(() -> assertThat(refused).containsExactly("sending a.bin was cancelled"));
-      eventually(() -> assertThat(chat.entries()).map(Entry::text).containsExactly("short"));
+      eventually(() -> assertThat(chat.entries()).map(ChatMessage::text).containsExactly("short"));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.store.Records.user;
+import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Address;

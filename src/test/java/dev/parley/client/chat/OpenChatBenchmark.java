@@ -4,14 +4,16 @@ import static dev.parley.Wait.await;
 
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.TestSealer;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
@@ -118,10 +120,10 @@ public final class OpenChatBenchmark {
           ROUNDS,
           one -> one.read(one.reader.storage, 100, false));
       compare(
-          "newest 100, without a history",
+          "newest 100, into an empty history",
           dialogs,
           ROUNDS,
-          one -> one.read(one.reader.storage.withHistory(null), 100, false));
+          one -> one.read(TestStorage.withKeys(one.reader.storage.keys()), 100, false));
     }
   }
 

@@ -9,6 +9,7 @@ import ch.qos.logback.core.AppenderBase;
 import dev.parley.OwnJvm;
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

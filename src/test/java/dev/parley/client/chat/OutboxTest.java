@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -30,12 +31,14 @@ class OutboxTest {
     model.send(ada, Outgoing.of("one"));
     model.send(ada, Outgoing.of("two"));
     answers.take().run();
-    assertThat(ada.entries()).extracting(Entry::remark).containsOnly("waits for a connection");
+    assertThat(ada.entries())
+        .extracting(ChatMessage::remark)
+        .containsOnly("waits for a connection");
 
     model.connection = Connection.LIVE;
     model.outbox.retry();
 
-    assertThat(ada.entries()).extracting(Entry::text).containsExactly("one", "two");
-    assertThat(ada.entries()).extracting(Entry::remark).containsOnly("");
+    assertThat(ada.entries()).extracting(ChatMessage::text).containsExactly("one", "two");
+    assertThat(ada.entries()).extracting(ChatMessage::remark).containsOnly("");
   }
 }

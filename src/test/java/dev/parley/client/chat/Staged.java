@@ -1,11 +1,13 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Posted;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FetchProgress;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -52,34 +54,40 @@ public final class Staged {
     model.chats.open(chat);
   }
 
-  public Entry writes(Chat chat, String text) {
+  public ChatMessage writes(Chat chat, String text) {
     return replies(chat, null, text);
   }
 
   /** The peer writes a reply. */
-  public Entry replies(Chat chat, Quote quote, String text) {
+  public ChatMessage replies(Chat chat, Quote quote, String text) {
     return add(chat, ((Recipient.Peer) chat.recipient).address(), quote, text);
   }
 
-  public Entry answers(Chat chat, String text) {
+  public ChatMessage answers(Chat chat, String text) {
     return add(chat, model.self, null, text);
   }
 
-  private Entry add(Chat chat, Address author, Quote quote, String text) {
-    return add(chat, author, quote, Content.Text.of(text));
+  private ChatMessage add(Chat chat, Address author, Quote quote, String text) {
+    return add(
+        chat, author, quote, Content.Text.of(text).withReplyTo(quote == null ? null : quote.id()));
   }
 
   /** Somebody sends a text with any items, or a timer. */
-  public Entry add(Chat chat, Address author, Quote quote, Content content) {
-    Entry entry = Entry.stored(chat.changes.stateOf(posted(author, content)), quote, false);
+  public ChatMessage add(Chat chat, Address author, Quote quote, Content content) {
+    ChatMessage entry =
+        ChatMessage.of(
+                chat.recipient,
+                posted(author, content),
+                ChatFacts.of(model.self, chat.recipient, null, user -> false),
+                NOON)
+            .withQuote(quote);
     chat.arrived(entry);
     return chat.entry(entry.id()).orElse(entry);
   }
 
   /** Somebody sends a reaction, an edit or a delete. */
   public void changes(Chat chat, Address author, Content change) {
-    Posted posted = posted(author, change);
-    chat.changes.removePending(posted, posted);
+    chat.change(posted(author, change));
   }
 
   private Posted posted(Address author, Content content) {
@@ -105,7 +113,7 @@ public final class Staged {
     chat.peerRead = position;
   }
 
-  public void firstNew(Chat chat, Entry lastRead) {
+  public void firstNew(Chat chat, ChatMessage lastRead) {
     chat.firstNew = chat.firstAfter(lastRead.hlc(), model.self);
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
-import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
@@ -10,7 +10,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.LyingNode;
-import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +32,7 @@ class StalledStreamAttackTest {
           new LiveEvent.NewMessage("7", trap, false, mallory.reads(trap).get(0).read().record());
       ChatClient client =
           ChatClient.of(ParleyClient.blocking(ClientOptions.of(node.url(), bob.key)), bob.storage);
-      ChatFeed feed = new ChatFeed(client.encrypted(), client.reader());
+      ChatFeed feed = feedOf(client);
 
       node.fail(trap.path() + "/ops");
       node.fail("/identity/" + bob.address);
@@ -68,18 +67,22 @@ class StalledStreamAttackTest {
 
       node.fail(trap.path() + "/ops");
 
-      assertIsSkipped(new ChatFeed(client.encrypted(), client.reader()).apply(event), trap);
+      assertIsSkipped(feedOf(client).apply(event), trap);
     }
+  }
+
+  private static ChatFeed feedOf(ChatClient client) {
+    return new ChatFeed(client.reader(), client.devices(), false, () -> {});
   }
 
   private static void assertFails(ChatFeed feed, LiveEvent event, int times) {
     for (int i = 0; i < times; i++) {
-      assertThat(feed.apply(event).cause()).hasMessageContaining("unavailable");
+      assertThatThrownBy(() -> feed.apply(event)).hasMessageContaining("unavailable");
     }
   }
 
-  private static void assertIsSkipped(Future<List<ChatEvent>> events, Recipient chat) {
-    assertThat(await(events))
+  private static void assertIsSkipped(List<ChatEvent> events, Recipient chat) {
+    assertThat(events)
         .singleElement()
         .isInstanceOfSatisfying(
             ChatEvent.Failed.class, it -> assertThat(it.chat()).isEqualTo(chat));

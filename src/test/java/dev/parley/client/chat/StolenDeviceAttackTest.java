@@ -7,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.GroupCache;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewKey;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -53,10 +52,10 @@ class StolenDeviceAttackTest {
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     doraKey = club.network.addPerson(Role.MEMBER);
-    doraStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("old"), doraKey));
+    doraStorage = Club.storage();
     dora = club.chat(doraKey, doraStorage);
     await(dora.encrypted().setName("Dora"));
-    nextStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("new"), nextKey));
+    nextStorage = Club.storage();
     next = club.chat(nextKey, nextStorage);
   }
 
@@ -162,10 +161,9 @@ class StolenDeviceAttackTest {
   void a_node_that_makes_up_another_roster_is_not_believed() {
     ChatStorage device = Club.storage();
     SigningKey carla = club.network.addPerson(Role.MEMBER);
-    Path cache = directory.resolve("groups");
+
     await(
-        EncryptedClient.of(
-                club.at(club.network.first(), carla), device.keys(), GroupCache.in(cache, carla))
+        EncryptedClient.of(club.at(club.network.first(), carla), device.keys(), device.groups())
             .readKeyChanges());
     try (Club fake = new Club(directory.resolve("fake"))) {
       NetworkClient forger = NetworkClient.of(fake.root());
@@ -174,8 +172,7 @@ class StolenDeviceAttackTest {
       fake.join(await(forger.replace(dora.address())).link(), 1);
 
       EncryptedClient misled =
-          EncryptedClient.of(
-              fake.at(fake.network.first(), carla), device.keys(), GroupCache.in(cache, carla));
+          EncryptedClient.of(fake.at(fake.network.first(), carla), device.keys(), device.groups());
 
       assertThat(await(misled.keyChanges()).isOut(dora.address())).isFalse();
       assertThat(await(misled.keyChanges()).all()).isEmpty();

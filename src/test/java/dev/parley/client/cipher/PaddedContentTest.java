@@ -2,11 +2,11 @@ package dev.parley.client.cipher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.time.Duration;

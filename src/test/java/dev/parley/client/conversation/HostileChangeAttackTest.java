@@ -4,11 +4,11 @@ import static dev.parley.client.conversation.Story.id;
 import static dev.parley.client.conversation.Story.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.IdentityBlob.Item;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.IdentityBlob.Item;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.client.Content;
+import dev.parley.client.content.Content;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import java.io.IOException;

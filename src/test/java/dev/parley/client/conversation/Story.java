@@ -2,10 +2,10 @@ package dev.parley.client.conversation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

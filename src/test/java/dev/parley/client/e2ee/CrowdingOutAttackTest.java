@@ -4,17 +4,9 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiNode;
-import dev.parley.client.GroupClient.History;
-import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hash;
-import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,21 +39,5 @@ class CrowdingOutAttackTest {
 
   private Address stranger(int number) {
     return Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(number).array());
-  }
-
-  @Test
-  void a_huge_group_does_not_evict_the_ops_of_other_groups() throws IOException {
-    Path huge = directory.resolve("huge");
-    try (RandomAccessFile file = new RandomAccessFile(huge.toFile(), "rw")) {
-      file.setLength(64 << 20);
-    }
-    Files.setLastModifiedTime(huge, FileTime.from(Instant.now().plusSeconds(3_600)));
-    GroupCache cache = GroupCache.in(directory, SigningKey.random());
-    Hash chat = Hash.of(new byte[Hash.LENGTH]);
-
-    cache.write(chat, new History(List.of(), List.of(), "kept"));
-
-    assertThat(cache.read(chat).cursor()).isEqualTo("kept");
-    assertThat(huge).doesNotExist();
   }
 }

@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ApiNode;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
@@ -97,12 +96,7 @@ class EncryptedClientTest {
     await(alice.client().send(bob.recipient(), reaction, WriteConcern.COMMITTED));
 
     assertThat(bob.read(alice.recipient()).get(1).message().type()).isEqualTo(100);
-    assertThat(
-            await(bob.client().conversations(InboxFilter.ALL, 10, null))
-                .conversations()
-                .get(0)
-                .unread())
-        .isEqualTo(1);
+    assertThat(bob.inbox().get(0).unread()).isEqualTo(1);
   }
 
   @Test
@@ -186,7 +180,7 @@ class EncryptedClientTest {
     alice.send(group, "two");
     alice.send(bob.recipient(), "three");
 
-    assertThat(await(bob.client().conversations(InboxFilter.ALL, 10, null)).conversations())
+    assertThat(bob.inbox())
         .extracting(conversation -> conversation.last().text())
         .containsExactlyInAnyOrder("two", "three");
   }
@@ -195,7 +189,7 @@ class EncryptedClientTest {
   void the_inbox_shows_a_preview_of_a_message_that_is_too_long_for_the_list() {
     alice.send(bob.recipient(), "ä".repeat(3_000));
 
-    assertThat(await(bob.client().conversations(InboxFilter.ALL, 10, null)).conversations())
+    assertThat(bob.inbox())
         .extracting(conversation -> conversation.last().text())
         .containsExactly("ä".repeat(140));
   }

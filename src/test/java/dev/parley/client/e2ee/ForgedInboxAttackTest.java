@@ -17,7 +17,6 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
@@ -69,21 +68,21 @@ class ForgedInboxAttackTest {
   }
 
   @Test
-  void a_changed_text_is_refused() {
+  void a_changed_text_is_not_shown() {
     bob.send(alice.recipient(), "hello");
     forge(line -> line.getJsonObject("last").put("text", LIE).remove("control"));
 
-    assertThatThrownBy(this::firstLine).hasCauseInstanceOf(UntrustedAnswerException.class);
+    assertThat(firstLine().last().text()).isEqualTo("hello");
   }
 
   @Test
-  void a_real_message_of_another_dialog_is_refused() {
+  void a_real_message_of_another_dialog_is_not_shown() {
     bob.send(alice.recipient(), "hello");
     JsonObject toMallory =
         signed(bob, it -> Message.dialog(mallory.address(), 0, LIE, Bytes.EMPTY, it));
     forge(line -> line.put("last", toMallory));
 
-    assertThatThrownBy(this::firstLine).hasCauseInstanceOf(UntrustedAnswerException.class);
+    assertThat(firstLine().last().text()).isEqualTo("hello");
   }
 
   @Test
@@ -99,7 +98,7 @@ class ForgedInboxAttackTest {
         await(alice.client().plain().messages(bob.recipient(), MessageFilter.latest(10)));
     assertThat(page.messages()).isEmpty();
     assertThat(page.rejected()).hasSize(1);
-    assertThatThrownBy(this::firstLine).hasCauseInstanceOf(UntrustedAnswerException.class);
+    assertThat(firstLine().last()).isNull();
   }
 
   @Test
@@ -216,6 +215,6 @@ class ForgedInboxAttackTest {
   }
 
   private Conversation firstLine() {
-    return await(alice.client().conversations(InboxFilter.ALL, 10, null)).conversations().get(0);
+    return alice.inbox().get(0);
   }
 }

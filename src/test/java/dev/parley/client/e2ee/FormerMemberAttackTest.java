@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
@@ -196,8 +196,7 @@ class FormerMemberAttackTest {
 
   @Test
   void as_a_newcomer_he_gets_nothing_that_was_written_while_history_was_off_or_with_a_timer() {
-    ChatClient writer =
-        ChatClient.of(ada.client().plain(), ChatStorage.inMemory().withKeys(ada.store()));
+    ChatClient writer = ChatClient.of(ada.client().plain(), TestStorage.withKeys(ada.store()));
     Hash group = ada.createsGroup(false, ben);
     Recipient to = new Recipient.Group(group);
     Hash hidden = await(writer.send(to, "hidden")).receipt().key();
@@ -221,8 +220,7 @@ class FormerMemberAttackTest {
 
   @Test
   void as_a_newcomer_he_gets_no_edit_of_a_shared_text_that_was_made_while_history_was_off() {
-    ChatClient writer =
-        ChatClient.of(ada.client().plain(), ChatStorage.inMemory().withKeys(ada.store()));
+    ChatClient writer = ChatClient.of(ada.client().plain(), TestStorage.withKeys(ada.store()));
     Hash group = ada.createsGroup(true, ben);
     Recipient to = new Recipient.Group(group);
     Hash shared = await(writer.send(to, "shared")).receipt().key();

@@ -14,8 +14,8 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.network.Club;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -69,7 +69,7 @@ class KeyCostsTest {
           ChatClient.of(
               ParleyClient.blocking(
                   ClientOptions.of(counting.url(), SigningKey.random()).withClock(clock)),
-              Club.storage().withNodes(null));
+              Club.storage());
       Hash group =
           await(ada.groups().create(ChatKind.GROUP, "Tea", Map.of(ben.address(), Role.MEMBER)))
               .chat();
@@ -129,7 +129,7 @@ class KeyCostsTest {
             ChatClient.create(
                 vertx,
                 ClientOptions.of(node.url(), member.key()).withClock(clock),
-                ChatStorage.inMemory().withKeys(member.store()));
+                TestStorage.withKeys(member.store()));
         client
             .events()
             .handler(

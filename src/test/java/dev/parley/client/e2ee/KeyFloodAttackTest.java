@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.TestSize;
 import dev.parley.client.ApiNode;
-import dev.parley.client.Draft;
-import dev.parley.client.IdentityBlob;
 import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;

@@ -27,8 +27,8 @@ import dev.parley.protocol.SigningString;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -171,7 +171,7 @@ class LyingNodeAttackTest {
 
   @Test
   void the_users_own_removal_cannot_be_taken_back_after_a_restart() {
-    GroupCache cache = GroupCache.in(data.resolve("groups"), alice.key());
+    GroupCache cache = new GroupCache(DeviceStore.inMemory());
     ParleyClient plain = alice.client().plain();
     alice =
         new TestDevice(alice.key(), alice.store(), EncryptedClient.of(plain, alice.store(), cache));
@@ -346,8 +346,9 @@ class LyingNodeAttackTest {
     Identity old = identityOf(bob);
     await(bob.client().keys().reset());
     DeviceStore store = DeviceStore.inMemory();
-    JsonObject copy = SecretCopy.of(bob.store(), bob.key(), new SecureRandom()).orElseThrow();
-    SecretCopy.restore(copy, bob.key(), store);
+    List<JsonObject> copies = new ArrayList<>();
+    SecretCopy.keep(bob.store(), bob.key(), null, copies::add);
+    SecretCopy.keep(store, bob.key(), copies.get(0), copies::add);
     TestDevice phone = TestDevice.of(node.url(), clock, bob.key(), store);
     node.change("/identity/" + bob.address(), identity -> RecordJson.identity(old));
     assertThat(phone.check()).isInstanceOf(KeyStatus.Elsewhere.class);

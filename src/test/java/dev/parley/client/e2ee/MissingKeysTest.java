@@ -6,29 +6,32 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.history.LocalHistory;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -89,6 +92,40 @@ class MissingKeysTest {
 
     assertThat(anew(late).visits(group)).containsExactly("one", "two");
     assertThat(requests(ada, group)).extracting(KeyRequest::answers).containsExactly(0, 1);
+  }
+
+  @Test
+  void a_listener_is_told_once_when_a_missing_key_arrives() {
+    TestDevice late = TestDevice.create(node.url(), CLOCK);
+    List<Recipient> told = new ArrayList<>();
+    late.client().onKeys(told::add);
+    Hash group = ada.createsGroup(false, late);
+    ada.send(group, "one");
+    late.accepts(group).visits(group);
+    assertThat(told).isEmpty();
+
+    ada.visits(group);
+
+    assertThat(late.visits(group)).containsExactly("one");
+    assertThat(told).containsExactly(new Recipient.Group(group));
+  }
+
+  @Test
+  void opening_all_records_returns_those_from_before_a_join_and_asks_for_no_key() {
+    Hash group = ada.createsGroup(false, ben);
+    Recipient chat = new Recipient.Group(group);
+    ada.send(group, "before");
+    CLOCK.advance(Duration.ofSeconds(1));
+    await(ada.groups().add(group, cy.address(), Role.MEMBER));
+    ada.send(group, "after");
+    List<Message> records = cy.accepts(group).records(group, null);
+
+    assertThat(await(cy.client().openAll(chat, records)))
+        .extracting(ReadMessage::lacksKey)
+        .containsExactly(false, true);
+    assertThat(await(cy.client().open(chat, records))).hasSize(1);
+    assertThat(await(cy.client().settleKeys())).isEmpty();
+    assertThat(requests(ada, group)).isEmpty();
   }
 
   @Test
@@ -222,12 +259,8 @@ class MissingKeysTest {
   }
 
   @Test
-  void a_message_is_stored_undecrypted_and_opens_when_its_key_comes_though_the_node_has_lost_it(
-      @TempDir Path directory) {
-    ChatStorage storage =
-        ChatStorage.inMemory()
-            .withKeys(ben.store())
-            .withHistory(LocalHistory.in(directory, ben.key()));
+  void a_message_is_stored_undecrypted_and_opens_when_its_key_comes_though_the_node_has_lost_it() {
+    ChatStorage storage = TestStorage.withKeys(ben.store());
     Hash group = ada.createsGroup(false, ben);
     Recipient to = new Recipient.Group(group);
     ChatKey key = ChatKey.random(ada.audience(group).state(), CLOCK.millis(), false);
@@ -239,8 +272,13 @@ class MissingKeysTest {
         ChatClient.of(ben.client().plain(), storage)
             .messages(to, new MessageFilter(5, null, 0, 1, false)));
 
-    assertThat(storage.search("kept", MessageFilter.latest(5)).messages()).hasSize(1);
-    assertThat(storage.history().undecrypted().of(group)).isEmpty();
+    assertThat(
+            await(
+                    ChatClient.of(ben.client().plain(), storage)
+                        .search("kept", MessageFilter.latest(5)))
+                .messages())
+        .hasSize(1);
+    assertThat(storage.history().needingKeys(group, Position.END)).isEmpty();
   }
 
   @Test

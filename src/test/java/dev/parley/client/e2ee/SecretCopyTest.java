@@ -10,13 +10,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The secret for encrypted messages in a key file, as the terminal and the web client write it. */
 class SecretCopyTest {
 
   private final SigningKey key = SigningKey.random();
+  private final List<JsonObject> saved = new ArrayList<>();
 
   private static byte[] hex(JsonObject json, String field) {
     return HexFormat.of().parseHex(json.getString(field));
@@ -41,14 +44,29 @@ class SecretCopyTest {
 
   @Test
   void another_device_gets_the_secret_from_the_copy() {
-    DeviceStore first = DeviceStore.inMemory();
+    DeviceStore first = keep(DeviceStore.inMemory(), null);
+    assertThat(saved).isEmpty();
     OwnKeys.create(first, new SecureRandom());
-    DeviceStore second = DeviceStore.inMemory();
 
-    SecretCopy.restore(SecretCopy.of(first, key, new SecureRandom()).orElseThrow(), key, second);
+    DeviceStore second = keep(DeviceStore.inMemory(), saved.get(0));
 
     assertThat(new Device(second).state()).isEqualTo(new Device(first).state());
-    assertThat(SecretCopy.of(DeviceStore.inMemory(), key, new SecureRandom())).isEmpty();
+    assertThat(saved).hasSize(1);
+  }
+
+  @Test
+  void a_damaged_copy_is_repaired_by_a_device_that_has_the_secret() {
+    DeviceStore store = DeviceStore.inMemory();
+    assertThatThrownBy(() -> keep(store, new JsonObject())).isInstanceOf(Malformed.class);
+    OwnKeys.create(store, new SecureRandom());
+
+    keep(store, new JsonObject());
+
+    assertThat(SecretCopy.read(saved.get(0), key)).isEqualTo(new Device(store).state().secret());
+  }
+
+  private DeviceStore keep(DeviceStore store, JsonObject copy) {
+    return SecretCopy.keep(store, key, copy, saved::add);
   }
 
   @Test

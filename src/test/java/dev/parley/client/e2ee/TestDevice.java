@@ -3,17 +3,20 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Draft;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -22,6 +25,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
@@ -215,5 +219,11 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
 
   List<String> texts(Hash group) {
     return texts(new Recipient.Group(group));
+  }
+
+  /** The list of conversations of a program that has just started with these keys. */
+  public List<Conversation> inbox() {
+    ChatClient chat = ChatClient.of(client.plain(), TestStorage.withKeys(store));
+    return await(chat.conversations(InboxFilter.ALL, 10, null)).page().conversations();
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.Draft;
+import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;

@@ -10,14 +10,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileException.Reason;
@@ -230,7 +230,7 @@ class FileClientTest {
   }
 
   private List<Entry> journal() {
-    return new UploadJournal(ada.storage().uploads()).entries(entry -> true);
+    return new UploadJournal(ada.storage().document("uploads")).entries(entry -> true);
   }
 
   @Test
@@ -304,7 +304,7 @@ class FileClientTest {
     FileUpload upload = FileUpload.of("a.bin", LONG);
     Hash id = interrupt(upload);
     assertThat(ada.isLive(id)).isTrue();
-    UploadJournal journal = new UploadJournal(ada.storage().uploads());
+    UploadJournal journal = new UploadJournal(ada.storage().document("uploads"));
     journal.remove(List.of(id));
     journal.add(upload.sealed, null, System.currentTimeMillis() - Duration.ofHours(25).toMillis());
 

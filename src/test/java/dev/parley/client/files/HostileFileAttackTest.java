@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.parley.client.ApiNode;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PieceCipher;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.protocol.Blake3;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2p;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.sim.Plaintext;
 import dev.parley.libp2p.yamux.YamuxSession;
@@ -103,7 +103,7 @@ class DialAmplificationAttackTest {
         });
   }
 
-  private static void hangUp(Link link) {
+  private static void hangUp(RawConnection link) {
     link.close(null);
   }
 

@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.DialOptions;
 import dev.parley.libp2p.Host;
@@ -105,7 +106,7 @@ class DiallingTest {
   @Test
   void concurrent_and_queued_dials_are_limited() {
     DialOptions few = new DialOptions(2, 3, 8, 10_000, 250, 5_000, 600_000);
-    Host ann = hosts.host(1, options -> options.withDialling(few));
+    Host ann = hosts.host(1, options -> Copy.with(options, "dialling", few));
     List<Future<Connection>> dials = new ArrayList<>();
     for (int n = 0; n < 6; n++) {
       know(ann, peer(100 + n), at(100 + n));
@@ -121,7 +122,11 @@ class DiallingTest {
 
   @Test
   void a_dial_by_the_user_goes_before_queued_dials() {
-    Host ann = hosts.host(1, options -> options.withDialling(DialOptions.DEFAULT.withParallel(1)));
+    Host ann =
+        hosts.host(
+            1,
+            options ->
+                Copy.with(options, "dialling", Copy.with(DialOptions.DEFAULT, "parallel", 1)));
     Host bob = hosts.host(2);
     for (int n = 0; n < 5; n++) {
       know(ann, peer(100 + n), at(100 + n));
@@ -136,7 +141,11 @@ class DiallingTest {
 
   @Test
   void a_peer_that_connects_by_itself_is_not_dialled() {
-    Host ann = hosts.host(1, options -> options.withDialling(DialOptions.DEFAULT.withParallel(1)));
+    Host ann =
+        hosts.host(
+            1,
+            options ->
+                Copy.with(options, "dialling", Copy.with(DialOptions.DEFAULT, "parallel", 1)));
     Host bob = hosts.host(2);
     know(ann, peer(100), at(100));
     ann.connect(peer(100));

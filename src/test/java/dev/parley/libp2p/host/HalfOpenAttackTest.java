@@ -2,10 +2,11 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -27,7 +28,9 @@ class HalfOpenAttackTest {
   private final SimHosts hosts = new SimHosts(9);
   private final Host victim =
       hosts.host(
-          1, options -> options.withLimits(ConnectionLimits.DEFAULT.withPendingInbound(PLACES)));
+          1,
+          options ->
+              options.withLimits(Copy.with(ConnectionLimits.DEFAULT, "pendingInbound", PLACES)));
 
   @Test
   void one_silent_machine_keeps_nobody_out() {
@@ -81,7 +84,7 @@ class HalfOpenAttackTest {
   }
 
   /** Machines that come back as soon as they are thrown out, for two minutes. */
-  private void besiege(Consumer<Link> opening) {
+  private void besiege(Consumer<RawConnection> opening) {
     for (int machine = 0; machine < MACHINES; machine++) {
       int from = 50 + machine;
       Loop loop = hosts.time.loop();
@@ -92,7 +95,7 @@ class HalfOpenAttackTest {
     assertThat(victim.stats().upgrading()).isBetween(PLACES - 4, PLACES);
   }
 
-  private void attack(int machine, int links, Consumer<Link> opening) {
+  private void attack(int machine, int links, Consumer<RawConnection> opening) {
     Transport transport = hosts.network.transport(hosts.time.loop(), SimHosts.ip(machine));
     for (int i = 0; i < links; i++) {
       transport.dial(victim.addresses().get(0), 5_000).onSuccess(opening::accept);

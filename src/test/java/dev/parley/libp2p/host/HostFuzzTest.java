@@ -7,11 +7,11 @@ import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2p;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.Transport;
@@ -121,7 +121,7 @@ class HostFuzzTest {
   }
 
   /** Says it in pieces, and hangs up, ends, or stays. */
-  private void say(Link link, byte[] bytes) {
+  private void say(RawConnection link, byte[] bytes) {
     link.reader(read -> read.skipBytes(read.readableBytes()));
     Loop loop = hosts.time.loop();
     int at = 0;
@@ -209,22 +209,22 @@ class HostFuzzTest {
       }
 
       @Override
-      public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+      public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
         return transport.dial(address, timeoutMillis).map(link -> tapped(link, said));
       }
 
       @Override
-      public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+      public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
         return transport.listen(address, link -> accepted.accept(tapped(link, said)));
       }
     };
   }
 
-  private static Link tapped(Link link, ByteArrayOutputStream said) {
-    return (Link)
+  private static RawConnection tapped(RawConnection link, ByteArrayOutputStream said) {
+    return (RawConnection)
         Proxy.newProxyInstance(
-            Link.class.getClassLoader(),
-            new Class<?>[] {Link.class},
+            RawConnection.class.getClassLoader(),
+            new Class<?>[] {RawConnection.class},
             (proxy, method, arguments) -> {
               if (method.getName().equals("write")) {
                 said.writeBytes(ByteBufUtil.getBytes((ByteBuf) arguments[0]));

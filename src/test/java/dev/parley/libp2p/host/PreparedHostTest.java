@@ -6,9 +6,9 @@ import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2p;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.sim.Plaintext;
@@ -93,12 +93,12 @@ class PreparedHostTest {
     }
 
     @Override
-    public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+    public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
       return outside.dial(address, timeoutMillis);
     }
 
     @Override
-    public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+    public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
       Multiaddr real = Multiaddr.parse("/ip4/" + ip + "/tcp/4001");
       return outside.listen(real, accepted).map(Inside::new);
     }

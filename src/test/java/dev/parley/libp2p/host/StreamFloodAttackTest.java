@@ -2,6 +2,7 @@ package dev.parley.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.Heap;
 import dev.parley.OwnJvm;
 import dev.parley.libp2p.Connection;
@@ -36,7 +37,8 @@ class StreamFloodAttackTest {
       hosts.host(
           2,
           options ->
-              options.withLimits(ConnectionLimits.DEFAULT.withStreamsPerConnection(100_000)));
+              options.withLimits(
+                  Copy.with(ConnectionLimits.DEFAULT, "streamsPerConnection", 100_000)));
 
   @Test
   void streams_per_protocol_are_limited() {

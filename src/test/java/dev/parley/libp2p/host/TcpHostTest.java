@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
@@ -202,7 +203,7 @@ class TcpHostTest {
             Libp2p.host(
                 vertx,
                 options("/ip4/127.0.0.1/tcp/0", KeyType.ED25519)
-                    .withLimits(ConnectionLimits.DEFAULT.withPendingInbound(4))));
+                    .withLimits(Copy.with(ConnectionLimits.DEFAULT, "pendingInbound", 4))));
     echo(bob);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Multiaddr address = bob.addresses().get(0);

@@ -109,7 +109,7 @@ class AnswerBombAttackTest {
   void a_lookup_through_hostile_peers_takes_bounded_memory() {
     Swarm swarm = new Swarm(15, 100);
     byte[] name = Peers.random(swarm.random).bytes();
-    List<Contact> known = new ArrayList<>();
+    List<TableEntry> known = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       PeerId bomber = Peers.near(KademliaKey.of(name), 6, swarm.random);
       swarm.addLiar(bomber, Peers.everywhere(5_000 + i), any -> bomb(swarm));

@@ -157,7 +157,7 @@ class KademliaServerTest {
     RoutingTable table = new RoutingTable(KademliaKey.of(server.peerId()), 20, IpLimits.DEFAULT);
     for (int i = 0; i < 1_000; i++) {
       List<Multiaddr> many = Collections.nCopies(16, longest);
-      table.add(new Contact(Peers.random(cluster.random()), null, many, 0), 0);
+      table.add(new TableEntry(Peers.random(cluster.random()), null, many, 0), 0);
     }
     ReportedAddresses hearsay =
         new ReportedAddresses(server.peerId(), options, new KademliaCounters());

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.libp2p.PeerId;
 import java.util.ArrayList;
@@ -103,12 +104,12 @@ class LookupTest {
   void at_its_deadline_a_lookup_ends_with_those_that_answered() {
     Swarm swarm = new Swarm(11, 300);
     byte[] name = Peers.random(swarm.random).bytes();
-    List<Contact> known = known(swarm, swarm.peers.get(0), name);
+    List<TableEntry> known = known(swarm, swarm.peers.get(0), name);
     List<PeerId> alive = known.subList(0, 3).stream().map(contact -> contact.peer).toList();
     swarm.dead.addAll(swarm.peers);
     swarm.dead.removeAll(alive);
     KademliaOptions hasty =
-        KademliaOptions.DEFAULT.withLookups(new LookupLimits(3, 10_000, 5_000, 120));
+        Copy.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 5_000, 120));
 
     List<PeerId> found = swarm.run(swarm.lookup(name, hasty), known);
 
@@ -121,7 +122,7 @@ class LookupTest {
     Swarm swarm = new Swarm(12, 300);
     byte[] name = Peers.random(swarm.random).bytes();
     KademliaOptions thrifty =
-        KademliaOptions.DEFAULT.withLookups(new LookupLimits(3, 10_000, 60_000, 7));
+        Copy.with(KademliaOptions.DEFAULT, "lookups", new LookupLimits(3, 10_000, 60_000, 7));
 
     List<PeerId> found =
         swarm.run(
@@ -131,7 +132,7 @@ class LookupTest {
     assertThat(found).hasSize(7);
   }
 
-  private static List<Contact> known(Swarm swarm, PeerId from, byte[] name) {
+  private static List<TableEntry> known(Swarm swarm, PeerId from, byte[] name) {
     return swarm.table(from).closest(KademliaKey.of(name), Swarm.K, contact -> true);
   }
 }

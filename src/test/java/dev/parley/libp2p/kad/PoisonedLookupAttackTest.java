@@ -22,7 +22,7 @@ class PoisonedLookupAttackTest {
 
   @Test
   void peers_that_do_not_exist_cost_time_but_hide_nobody() {
-    List<Contact> known = new ArrayList<>(known());
+    List<TableEntry> known = new ArrayList<>(known());
     for (int i = 0; i < 3; i++) {
       PeerId liar = Peers.near(target, 8, swarm.random);
       swarm.addLiar(liar, Peers.everywhere(5_000 + i), any -> phantoms(20));
@@ -41,7 +41,7 @@ class PoisonedLookupAttackTest {
   void a_liar_that_always_knows_a_closer_peer_cannot_prolong_a_lookup() {
     PeerId liar = Peers.near(target, 8, swarm.random);
     swarm.addLiar(liar, Peers.everywhere(5_000), any -> phantoms(2_000));
-    List<Contact> known = new ArrayList<>(known());
+    List<TableEntry> known = new ArrayList<>(known());
     known.add(swarm.contact(liar));
     Lookup lookup = swarm.lookup(name);
 
@@ -60,7 +60,7 @@ class PoisonedLookupAttackTest {
       swarm.addLiar(sybil, address, any -> sybils.subList(0, 20));
       sybils.add(new PeerAddresses(sybil, List.of(address)));
     }
-    List<Contact> known = new ArrayList<>(known());
+    List<TableEntry> known = new ArrayList<>(known());
     sybils.subList(0, 3).forEach(sybil -> known.add(swarm.contact(sybil.peer())));
 
     List<PeerId> found = swarm.run(swarm.lookup(name), known);
@@ -79,7 +79,7 @@ class PoisonedLookupAttackTest {
       swarm.addLiar(sybil, real, any -> sybils.subList(0, 20));
       sybils.add(new PeerAddresses(sybil, List.of(Peers.everywhere(6_000 + i), real)));
     }
-    List<Contact> known = new ArrayList<>(known());
+    List<TableEntry> known = new ArrayList<>(known());
     sybils.subList(0, 3).forEach(sybil -> known.add(swarm.contact(sybil.peer())));
 
     List<PeerId> found = swarm.run(swarm.lookup(name), known);
@@ -96,7 +96,7 @@ class PoisonedLookupAttackTest {
     Multiaddr nowhere = Peers.tcp("203.0.113.5", 9);
     swarm.addLiar(
         liar, Peers.everywhere(5_000), any -> List.of(new PeerAddresses(victim, List.of(nowhere))));
-    List<Contact> known = new ArrayList<>();
+    List<TableEntry> known = new ArrayList<>();
     known.add(swarm.contact(liar));
     known.addAll(known().subList(18, 20));
 
@@ -105,8 +105,9 @@ class PoisonedLookupAttackTest {
     assertThat(found).contains(victim);
   }
 
-  private List<Contact> known() {
-    List<Contact> known = swarm.table(swarm.peers.get(0)).closest(target, Swarm.K, contact -> true);
+  private List<TableEntry> known() {
+    List<TableEntry> known =
+        swarm.table(swarm.peers.get(0)).closest(target, Swarm.K, contact -> true);
     return known.subList(0, Math.min(20, known.size()));
   }
 

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.sim.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ class RequestFloodAttackTest {
   @Test
   void many_peer_ids_together_stay_within_the_total_limit() {
     RequestRate low = new RequestRate(20, 100, 150);
-    network.with(KademliaOptions.DEFAULT.withRequests(low)).start(3);
+    network.with(Copy.with(KademliaOptions.DEFAULT, "requests", low)).start(3);
     Cluster.Node victim = cluster.node(1);
     List<RequestStream> attacks = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
@@ -92,7 +93,7 @@ class RequestFloodAttackTest {
   @Test
   void no_answers_are_built_for_a_peer_that_does_not_read() {
     RequestRate generous = new RequestRate(1_000_000, 1_000_000, 1_000_000);
-    network.with(KademliaOptions.DEFAULT.withRequests(generous)).start(25);
+    network.with(Copy.with(KademliaOptions.DEFAULT, "requests", generous)).start(25);
     Cluster.Node victim = cluster.node(1);
     RequestStream attack = RequestStream.open(cluster, network.startStranger(), victim);
     attack.stream.pause();

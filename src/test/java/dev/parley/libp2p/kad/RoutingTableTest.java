@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.kad.RoutingTable.Place;
@@ -23,7 +24,8 @@ class RoutingTableTest {
   private final RoutingTable table = table(self);
 
   private static RoutingTable table(KademliaKey self) {
-    return new RoutingTable(self, K, IpLimits.DEFAULT.withLimits(2, 5, 5));
+    return new RoutingTable(
+        self, K, Copy.with(IpLimits.DEFAULT, "perBucket", 2, "perTable", 5, "perLookup", 5));
   }
 
   @ParameterizedTest
@@ -32,14 +34,14 @@ class RoutingTableTest {
     Random random = new Random(seed);
     KademliaKey self = KademliaKey.of(Peers.random(random));
     RoutingTable table = table(self);
-    Map<PeerId, Contact> model = new LinkedHashMap<>();
+    Map<PeerId, TableEntry> model = new LinkedHashMap<>();
     for (long now = 1; now < 3_000; now++) {
-      List<Contact> all = new ArrayList<>(model.values());
-      Contact any = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
+      List<TableEntry> all = new ArrayList<>(model.values());
+      TableEntry any = all.isEmpty() ? null : all.get(random.nextInt(all.size()));
       int choice = any == null ? 0 : random.nextInt(10);
       if (choice < 6) {
-        Contact newcomer = contact(Peers.random(random), where(random.nextInt(40)), now);
-        Contact evicted = evicted(self, model, newcomer);
+        TableEntry newcomer = contact(Peers.random(random), where(random.nextInt(40)), now);
+        TableEntry evicted = evicted(self, model, newcomer);
         if (table.add(newcomer, now)) {
           if (evicted != null) {
             model.remove(evicted.peer);
@@ -59,8 +61,9 @@ class RoutingTableTest {
   }
 
   /** The contact that has to go for a newcomer: of a full bucket the one that fails longest. */
-  private static Contact evicted(KademliaKey self, Map<PeerId, Contact> model, Contact newcomer) {
-    List<Contact> bucket = new ArrayList<>(model.values());
+  private static TableEntry evicted(
+      KademliaKey self, Map<PeerId, TableEntry> model, TableEntry newcomer) {
+    List<TableEntry> bucket = new ArrayList<>(model.values());
     int index = self.sharedPrefix(newcomer.key);
     bucket.removeIf(contact -> self.sharedPrefix(contact.key) != index);
     if (bucket.size() < K) {
@@ -72,10 +75,10 @@ class RoutingTableTest {
   }
 
   private static void check(
-      KademliaKey self, RoutingTable table, Map<PeerId, Contact> model, Random random) {
+      KademliaKey self, RoutingTable table, Map<PeerId, TableEntry> model, Random random) {
     assertThat(table.contacts()).containsExactlyInAnyOrderElementsOf(model.values());
     Map<Object, Integer> crowds = new LinkedHashMap<>();
-    for (Contact contact : model.values()) {
+    for (TableEntry contact : model.values()) {
       int bucket = self.sharedPrefix(contact.key);
       crowds.merge(contact.subnet, 1, Integer::sum);
       crowds.merge(bucket, 1, Integer::sum);
@@ -87,8 +90,8 @@ class RoutingTableTest {
           assertThat(count).isLessThanOrEqualTo(limit);
         });
     KademliaKey target = KademliaKey.of(Peers.random(random));
-    List<Contact> nearest = new ArrayList<>(model.values());
-    nearest.removeIf(Contact::isSuspect);
+    List<TableEntry> nearest = new ArrayList<>(model.values());
+    nearest.removeIf(TableEntry::isSuspect);
     nearest.sort((left, right) -> target.compareDistances(left.key, right.key));
     assertThat(table.closest(target, 6, contact -> !contact.isSuspect()))
         .containsExactlyElementsOf(nearest.subList(0, Math.min(6, nearest.size())));
@@ -96,8 +99,8 @@ class RoutingTableTest {
 
   @Test
   void a_full_bucket_refuses_newcomers_until_a_contact_fails() {
-    List<Contact> far = fillBucket(0);
-    Contact newcomer = inBucket(0, null);
+    List<TableEntry> far = fillBucket(0);
+    TableEntry newcomer = inBucket(0, null);
 
     assertThat(place(newcomer)).isEqualTo(Place.FULL);
     assertThat(table.add(newcomer, 5)).isFalse();
@@ -111,7 +114,7 @@ class RoutingTableTest {
 
   @Test
   void contacts_are_ordered_by_their_last_answer() {
-    List<Contact> far = fillBucket(0);
+    List<TableEntry> far = fillBucket(0);
 
     table.answered(far.get(0), 9);
 
@@ -136,7 +139,7 @@ class RoutingTableTest {
   @Test
   void a_freed_slot_can_be_taken_by_the_same_subnet_again() {
     IpNetwork one = where(1);
-    Contact first = inBucket(0, one);
+    TableEntry first = inBucket(0, one);
     table.add(first, 1);
     table.add(inBucket(0, one), 1);
 
@@ -156,7 +159,7 @@ class RoutingTableTest {
   @Test
   void replacement_contacts_of_one_subnet_do_not_evict_those_of_others() {
     Bucket bucket = new Bucket(K, 2, 0);
-    Contact other = inBucket(0, where(2));
+    TableEntry other = inBucket(0, where(2));
     bucket.addSpare(other);
     for (int i = 0; i < 100; i++) {
       bucket.addSpare(inBucket(0, where(1)));
@@ -175,17 +178,17 @@ class RoutingTableTest {
     assertThat(bucket.spares()).hasSize(Bucket.MAX_SPARES);
   }
 
-  private List<Contact> fillBucket(int index) {
-    List<Contact> contacts = new ArrayList<>();
+  private List<TableEntry> fillBucket(int index) {
+    List<TableEntry> contacts = new ArrayList<>();
     for (int i = 0; i < K; i++) {
-      Contact contact = inBucket(index, null);
+      TableEntry contact = inBucket(index, null);
       assertThat(table.add(contact, i)).isTrue();
       contacts.add(contact);
     }
     return contacts;
   }
 
-  private Contact inBucket(int index, IpNetwork where) {
+  private TableEntry inBucket(int index, IpNetwork where) {
     PeerId peer = Peers.random(random);
     while (self.sharedPrefix(KademliaKey.of(peer)) != index) {
       peer = Peers.random(random);
@@ -193,7 +196,7 @@ class RoutingTableTest {
     return contact(peer, where, 1);
   }
 
-  private Place place(Contact contact) {
+  private Place place(TableEntry contact) {
     return table.placeFor(contact.peer, contact.key, contact.subnet, 5);
   }
 
@@ -201,7 +204,7 @@ class RoutingTableTest {
     return new IpNetwork(number, 0, 64);
   }
 
-  private static Contact contact(PeerId peer, IpNetwork where, long now) {
-    return new Contact(peer, where, List.of(), now);
+  private static TableEntry contact(PeerId peer, IpNetwork where, long now) {
+    return new TableEntry(peer, where, List.of(), now);
   }
 }

@@ -32,7 +32,7 @@ final class Swarm {
   final Set<PeerId> dead = new LinkedHashSet<>();
   final List<PeerId> asked = new ArrayList<>();
   private final Map<PeerId, Multiaddr> addresses = new LinkedHashMap<>();
-  private final Map<PeerId, List<Contact>> met = new LinkedHashMap<>();
+  private final Map<PeerId, List<TableEntry>> met = new LinkedHashMap<>();
   private final Map<PeerId, RoutingTable> tables = new LinkedHashMap<>();
   private final Map<PeerId, Function<byte[], List<PeerAddresses>>> liars = new LinkedHashMap<>();
 
@@ -43,7 +43,7 @@ final class Swarm {
     for (int i = 0; i < size; i++) {
       add(Peers.random(random), Peers.everywhere(i));
     }
-    List<Contact> everyone = new ArrayList<>(contacts(peers));
+    List<TableEntry> everyone = new ArrayList<>(contacts(peers));
     for (PeerId peer : peers) {
       Collections.shuffle(everyone, random);
       met.put(peer, List.copyOf(everyone));
@@ -62,12 +62,12 @@ final class Swarm {
     return liar;
   }
 
-  Contact contact(PeerId peer) {
+  TableEntry contact(PeerId peer) {
     Multiaddr address = addresses.get(peer);
-    return new Contact(peer, NEIGHBOURHOODS.of(address), List.of(address), 0);
+    return new TableEntry(peer, NEIGHBOURHOODS.of(address), List.of(address), 0);
   }
 
-  List<Contact> contacts(List<PeerId> some) {
+  List<TableEntry> contacts(List<PeerId> some) {
     return some.stream().map(this::contact).toList();
   }
 
@@ -106,7 +106,7 @@ final class Swarm {
   }
 
   /** Runs a lookup until it ends. */
-  List<PeerId> run(Lookup lookup, List<Contact> known) {
+  List<PeerId> run(Lookup lookup, List<TableEntry> known) {
     AtomicReference<List<Candidate>> found = new AtomicReference<>();
     lookup.run(known).onSuccess(found::set);
     while (found.get() == null && time.step()) {}

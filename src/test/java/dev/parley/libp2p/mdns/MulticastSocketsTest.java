@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.net.VertxLoop;
@@ -25,9 +26,10 @@ class MulticastSocketsTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final MdnsOptions options =
-      MdnsOptions.DEFAULT
-          .withService("_" + UUID.randomUUID() + "._udp.local")
-          .withQueryMillis(1_000);
+      Copy.with(
+          MdnsOptions.DEFAULT.withService("_" + UUID.randomUUID() + "._udp.local"),
+          "queryMillis",
+          1_000);
 
   @AfterEach
   void close() throws Exception {

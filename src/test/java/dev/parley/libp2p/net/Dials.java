@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,7 +30,7 @@ record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, lo
   }
 
   /** Dials a URL or a multiaddress, and uses the link on the loop. */
-  <T> T use(String address, Function<Link, Future<T>> use) {
+  <T> T use(String address, Function<RawConnection, Future<T>> use) {
     Promise<T> done = Promise.promise();
     SocketTransports transports =
         new SocketTransports(loop, ConnectionLimits.DEFAULT, environment, () -> tls);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
+import dev.parley.libp2p.RawConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -68,7 +68,7 @@ class HostileServerAttackTest {
     return server((socket, head) -> socket.write(Buffer.buffer(head + "\r\n").appendBytes(frames)));
   }
 
-  private static Future<Libp2pException> untilClosed(Link link) {
+  private static Future<Libp2pException> untilClosed(RawConnection link) {
     Promise<Libp2pException> cause = Promise.promise();
     link.closeHandler(why -> cause.complete((Libp2pException) why));
     link.reader(bytes -> {});

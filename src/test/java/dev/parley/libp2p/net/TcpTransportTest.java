@@ -9,8 +9,8 @@ import dev.parley.FreePort;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport.Listener;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -84,7 +84,7 @@ class TcpTransportTest {
   void a_name_is_looked_up() throws Exception {
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", TcpTransportTest::echo);
 
-    Link link = dial("/dns4/localhost/tcp/" + listener.address().port());
+    RawConnection link = dial("/dns4/localhost/tcp/" + listener.address().port());
 
     assertThat(link.remoteAddress()).isEqualTo(listener.address());
   }
@@ -171,7 +171,7 @@ class TcpTransportTest {
                             left.skipBytes(left.readableBytes());
                           });
                     }));
-    Link link = dial(listener.address().toString());
+    RawConnection link = dial(listener.address().toString());
 
     loop.execute(() -> link.write(text("abcdef")));
 
@@ -180,10 +180,10 @@ class TcpTransportTest {
 
   @Test
   void a_paused_reader_stops_the_writer() throws Exception {
-    CompletableFuture<Link> accepted = new CompletableFuture<>();
+    CompletableFuture<RawConnection> accepted = new CompletableFuture<>();
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", accepted::complete);
-    Link writer = dial(listener.address().toString());
-    Link reader = await(accepted);
+    RawConnection writer = dial(listener.address().toString());
+    RawConnection reader = await(accepted);
     CompletableFuture<Long> sent = new CompletableFuture<>();
     loop.execute(() -> reader.pause());
 
@@ -202,7 +202,7 @@ class TcpTransportTest {
   }
 
   /** Writes until the link has been full for a while. */
-  private void fill(Link link, long sent, CompletableFuture<Long> total) {
+  private void fill(RawConnection link, long sent, CompletableFuture<Long> total) {
     long more = sent;
     while (!link.isFull()) {
       link.write(Unpooled.wrappedBuffer(new byte[64 << 10]));
@@ -222,9 +222,9 @@ class TcpTransportTest {
 
   @Test
   void a_writer_that_ignores_backpressure_loses_the_link() throws Exception {
-    CompletableFuture<Link> accepted = new CompletableFuture<>();
+    CompletableFuture<RawConnection> accepted = new CompletableFuture<>();
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", accepted::complete);
-    Link writer = dial(listener.address().toString());
+    RawConnection writer = dial(listener.address().toString());
     await(accepted);
     CompletableFuture<Throwable> closed = new CompletableFuture<>();
 
@@ -252,7 +252,7 @@ class TcpTransportTest {
                     link.end();
                   });
             });
-    Link link = dial(listener.address().toString());
+    RawConnection link = dial(listener.address().toString());
     CompletableFuture<String> answer = new CompletableFuture<>();
     CompletableFuture<String> closed = new CompletableFuture<>();
 
@@ -287,7 +287,7 @@ class TcpTransportTest {
                             bytes
                                 .readCharSequence(bytes.readableBytes(), StandardCharsets.UTF_8)
                                 .toString())));
-    Link link = dial(listener.address().toString());
+    RawConnection link = dial(listener.address().toString());
 
     loop.execute(
         () -> {
@@ -301,7 +301,7 @@ class TcpTransportTest {
   @Test
   void a_close_handler_set_late_is_still_called() throws Exception {
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", TcpTransportTest::echo);
-    Link link = dial(listener.address().toString());
+    RawConnection link = dial(listener.address().toString());
     CompletableFuture<String> first = new CompletableFuture<>();
     CompletableFuture<String> second = new CompletableFuture<>();
     loop.execute(
@@ -328,7 +328,7 @@ class TcpTransportTest {
                       bytes.skipBytes(bytes.readableBytes());
                       isOnContext.complete(loop.context().isCurrent());
                     }));
-    Link link = dial(listener.address().toString());
+    RawConnection link = dial(listener.address().toString());
 
     loop.execute(() -> link.write(text("x")));
 
@@ -337,7 +337,7 @@ class TcpTransportTest {
 
   private String echoed(String listen, String said) throws Exception {
     Listener listener = listen(listen, TcpTransportTest::echo);
-    Link link = dial(listener.address().toString());
+    RawConnection link = dial(listener.address().toString());
     CompletableFuture<String> heard = new CompletableFuture<>();
     loop.execute(
         () -> {
@@ -352,7 +352,7 @@ class TcpTransportTest {
     return await(heard);
   }
 
-  private static void echo(Link link) {
+  private static void echo(RawConnection link) {
     link.reader(bytes -> link.write(bytes.readRetainedSlice(bytes.readableBytes())));
   }
 
@@ -360,11 +360,11 @@ class TcpTransportTest {
     return Unpooled.copiedBuffer(text, StandardCharsets.UTF_8);
   }
 
-  private Listener listen(String address, Consumer<Link> accepted) throws Exception {
+  private Listener listen(String address, Consumer<RawConnection> accepted) throws Exception {
     return onLoop(() -> transport.listen(Multiaddr.parse(address), accepted));
   }
 
-  private Link dial(String address) throws Exception {
+  private RawConnection dial(String address) throws Exception {
     return onLoop(() -> transport.dial(Multiaddr.parse(address), TIMEOUT));
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.ConnectProxy;
 import dev.parley.FreePort;
 import dev.parley.crypto.SelfSigned;
-import dev.parley.libp2p.Link;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -91,7 +91,7 @@ class WebSocketDialTest {
         .onSuccess(socket -> socket.handler(frame -> socket.write(Buffer.buffer(seen))));
   }
 
-  private static Future<String> ask(Link link) {
+  private static Future<String> ask(RawConnection link) {
     Promise<String> answer = Promise.promise();
     link.reader(
         bytes -> {

@@ -4,9 +4,9 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.base.netty.Channels;
 import dev.parley.libp2p.ConnectionLimits;
-import dev.parley.libp2p.Link;
-import dev.parley.netty.Channels;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -30,7 +30,7 @@ class WebSocketListenerTest {
 
   private static final InetSocketAddress FORWARDED = new InetSocketAddress("192.0.2.1", 7);
 
-  private final BlockingQueue<Link> links = new LinkedBlockingQueue<>();
+  private final BlockingQueue<RawConnection> links = new LinkedBlockingQueue<>();
   private final List<Socket> sockets = new ArrayList<>();
   private VertxLoop loop;
   private WebSocketListener listener;
@@ -101,7 +101,7 @@ class WebSocketListenerTest {
   @Test
   void a_peer_that_never_reads_stops_the_writer_and_is_closed_above_the_limit() throws Exception {
     upgrade();
-    Link link = Wait.next(links);
+    RawConnection link = Wait.next(links);
     CompletableFuture<Throwable> closed = new CompletableFuture<>();
     loop.execute(() -> link.closeHandler(closed::complete));
 

@@ -3,8 +3,8 @@ package dev.parley.libp2p.net;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -40,12 +40,12 @@ public final class WebSocketServerTransport implements Transport {
   }
 
   @Override
-  public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+  public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
     return dialler.dial(address, timeoutMillis);
   }
 
   @Override
-  public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+  public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
     Promise<Listener> promise = loop.context().promise();
     new ServerBootstrap()
         .group(loop.context().eventLoop())
@@ -92,9 +92,9 @@ public final class WebSocketServerTransport implements Transport {
 
   private final class Upgrade extends SimpleChannelInboundHandler<FullHttpRequest> {
 
-    private final Consumer<Link> accepted;
+    private final Consumer<RawConnection> accepted;
 
-    Upgrade(Consumer<Link> accepted) {
+    Upgrade(Consumer<RawConnection> accepted) {
       this.accepted = accepted;
     }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Security.Secured;
 import dev.parley.libp2p.sim.SimNetwork;
 import dev.parley.libp2p.sim.SimOptions;
@@ -29,9 +29,9 @@ final class TwoNodes {
   final Noise listenNoise = new Noise(listenKey, List.of("/yamux/1.0.0"), listenLoop);
 
   /** The dialling end, and the one that was dialled. */
-  Link dialled;
+  RawConnection dialled;
 
-  Link accepted;
+  RawConnection accepted;
   Duplex dialChannel;
   Duplex listenChannel;
 

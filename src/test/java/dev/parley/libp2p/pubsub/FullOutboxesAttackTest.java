@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,11 @@ class FullOutboxesAttackTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          RouterNode.OPTIONS
-              .withMessageId(message -> RawRpcs.bytes(RouterNode.text(message).split(" ")[0]))
-              .withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
+          Copy.with(
+              RouterNode.OPTIONS.withMessageId(
+                  message -> RawRpcs.bytes(RouterNode.text(message).split(" ")[0])),
+              "limits",
+              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
 
   private final JoinedTopic topic = node.join("news");
   private final TestPeer sender = TestPeer.of(node);

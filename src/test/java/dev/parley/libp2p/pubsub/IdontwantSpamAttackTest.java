@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.Heap;
 import dev.parley.OwnJvm;
 import dev.parley.libp2p.Validation;
@@ -104,7 +105,11 @@ class IdontwantSpamAttackTest {
     String large = "x".repeat(250);
     RouterNode strict =
         new RouterNode(
-            time, RouterNode.OPTIONS.withLimits(GossipLimits.DEFAULT.withIdontwantThreshold(200)));
+            time,
+            Copy.with(
+                RouterNode.OPTIONS,
+                "limits",
+                Copy.with(GossipLimits.DEFAULT, "idontwantThreshold", 200)));
     strict.join("news").validator(message -> Promise.<Validation>promise().future());
     TestPeer one = TestPeer.of(strict, "news");
     TestPeer two = TestPeer.of(strict, "news");

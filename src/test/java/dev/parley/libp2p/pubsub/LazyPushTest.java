@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ class LazyPushTest {
 
   @Test
   void an_announcement_in_an_unsubscribed_topic_is_ignored() {
-    node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
+    node.join("silent", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
     peer.say(RawRpcs.have("silent", "new"), RawRpcs.have("unheard of", "new"));
@@ -131,7 +132,8 @@ class LazyPushTest {
   @Test
   void direct_peers_get_everything_and_are_heard_whatever_their_score() {
     TestPeer model = TestPeer.of(node);
-    RouterNode friend = new RouterNode(time, RouterNode.OPTIONS.withDirect(List.of(model.peer.id)));
+    RouterNode friend =
+        new RouterNode(time, Copy.with(RouterNode.OPTIONS, "direct", List.of(model.peer.id)));
     friend.join("news");
     Peer direct = friend.router.connected(model.peer.id, "10.0.0.9", false, model);
     friend.router.opened(direct, Protocol.MESHSUB_1_2);
@@ -153,8 +155,10 @@ class LazyPushTest {
   void a_fanout_is_forgotten_a_minute_after_the_last_message() {
     RouterNode outsider =
         new RouterNode(
-            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
-    JoinedTopic silent = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
+            time,
+            Copy.with(
+                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
+    JoinedTopic silent = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
     for (int i = 0; i < 10; i++) {
       TestPeer.of(outsider, "news");
     }
@@ -169,8 +173,10 @@ class LazyPushTest {
   void a_fanout_replaces_peers_that_leave() {
     RouterNode outsider =
         new RouterNode(
-            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
-    JoinedTopic silent = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
+            time,
+            Copy.with(
+                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
+    JoinedTopic silent = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       peers.add(TestPeer.of(outsider, "news"));

@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
@@ -34,7 +35,7 @@ class MeshTest {
   @Test
   void a_new_peer_first_gets_all_subscriptions() {
     node.join("other");
-    node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
+    node.join("silent", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
 
     assertThat(TestPeer.of(node).news()).containsExactly("SUBSCRIBE news", "SUBSCRIBE other");
   }
@@ -147,7 +148,7 @@ class MeshTest {
 
   @Test
   void a_graft_of_a_topic_that_is_only_published_to_is_skipped() {
-    JoinedTopic silent = node.join("silent", TopicOptions.DEFAULT.withSubscribe(false));
+    JoinedTopic silent = node.join("silent", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
     TestPeer peer = TestPeer.of(node, "silent");
     peer.news();
     peer.say(RawRpcs.graft("silent"));
@@ -334,7 +335,7 @@ class MeshTest {
   void direct_peers_are_outside_of_meshes_and_connected_by_this_host() {
     PrivateKey friend = new RouterNode(time, RouterNode.OPTIONS).key;
     RouterNode other =
-        new RouterNode(time, RouterNode.OPTIONS.withDirect(List.of(friend.peerId())));
+        new RouterNode(time, Copy.with(RouterNode.OPTIONS, "direct", List.of(friend.peerId())));
     time.run(100);
     assertThat(other.wanted).containsExactly(friend.peerId());
     time.run(300_000);
@@ -345,7 +346,9 @@ class MeshTest {
   void a_pruned_peer_gets_other_peers_if_peer_exchange_is_on() {
     RouterNode giving =
         new RouterNode(
-            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
+            time,
+            Copy.with(
+                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "peerExchange", true)));
     giving.join("news");
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 14; i++) {
@@ -361,7 +364,9 @@ class MeshTest {
   void peer_exchange_is_accepted_only_from_peers_with_a_high_score() {
     RouterNode taking =
         new RouterNode(
-            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
+            time,
+            Copy.with(
+                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "peerExchange", true)));
     taking.join("news");
     TestPeer peer = TestPeer.of(taking, "news");
     byte[] prune = pruneWithPeer();

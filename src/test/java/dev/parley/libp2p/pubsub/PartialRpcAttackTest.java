@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.PubSub;
 import dev.parley.libp2p.Stream;
@@ -25,7 +26,10 @@ class PartialRpcAttackTest {
   private final PubSub pubsub =
       GossipSub.start(
           cluster.host(0),
-          GossipOptions.ANONYMOUS.withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
+          Copy.with(
+              GossipOptions.ANONYMOUS,
+              "limits",
+              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
   private final List<Integer> received = new ArrayList<>();
 
   PartialRpcAttackTest() {

@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
@@ -75,7 +76,10 @@ class RouterNetworkTest {
 
   @Test
   void without_flooding_a_message_still_reaches_everyone() {
-    start(RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
+    start(
+        Copy.with(
+            RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)),
+        NODES);
     RouterNode.publish(topics.get(0), "hello");
     time.run(1_000);
 
@@ -179,11 +183,16 @@ class RouterNetworkTest {
 
   @Test
   void a_publisher_that_does_not_subscribe_reaches_everyone_over_its_fanout() {
-    start(RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
+    start(
+        Copy.with(
+            RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)),
+        NODES);
     RouterNode outsider =
         new RouterNode(
-            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
-    JoinedTopic topic = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
+            time,
+            Copy.with(
+                RouterNode.OPTIONS, "mesh", Copy.with(MeshOptions.DEFAULT, "floodPublish", false)));
+    JoinedTopic topic = outsider.join("news", Copy.with(TopicOptions.DEFAULT, "subscribe", false));
     for (int i = 0; i < 15; i++) {
       MemoryLink.connect(outsider, nodes.get(i), LATENCY);
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A router in virtual time, and what it wants of its host. */
-final class RouterNode implements Network {
+final class RouterNode implements RouterHost {
 
   /** Anonymous messages that are known by their data, so that ids can be read. */
   static final GossipOptions OPTIONS =

@@ -3,6 +3,7 @@ package dev.parley.libp2p.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.TopicScoring;
@@ -34,7 +35,7 @@ class ScoresTest {
   private RouterNode node(ToDoubleFunction<PeerId> application, TopicScoring scoring) {
     ScoreOptions scores = ScoreOptions.DEFAULT.withoutColocation().withApplication(application);
     RouterNode node = new RouterNode(time, RouterNode.OPTIONS.withScores(scores));
-    node.join("news", TopicOptions.DEFAULT.withScoring(scoring));
+    node.join("news", Copy.with(TopicOptions.DEFAULT, "scoring", scoring));
     return node;
   }
 

@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
@@ -21,9 +22,10 @@ class ValidationFloodAttackTest {
   private final RouterNode node =
       new RouterNode(
           time,
-          RouterNode.OPTIONS
-              .withMessageId(MessageIds::sha256OfData)
-              .withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
+          Copy.with(
+              RouterNode.OPTIONS.withMessageId(MessageIds::sha256OfData),
+              "limits",
+              Copy.with(GossipLimits.DEFAULT, "budgetBytes", BUDGET)));
   private final JoinedTopic topic =
       node.join("news", TopicOptions.DEFAULT.withMaxMessageSize(1_000_000));
   private final TestPeer honest = TestPeer.of(node, "news");

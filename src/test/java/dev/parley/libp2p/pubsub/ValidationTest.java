@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Future;
@@ -15,7 +16,12 @@ class ValidationTest {
 
   private final VirtualTime time = new VirtualTime(1);
   private final RouterNode node =
-      new RouterNode(time, RouterNode.OPTIONS.withLimits(GossipLimits.DEFAULT.withPending(8, 16)));
+      new RouterNode(
+          time,
+          Copy.with(
+              RouterNode.OPTIONS,
+              "limits",
+              Copy.with(GossipLimits.DEFAULT, "pendingPerPeer", 8, "pendingTotal", 16)));
   private final JoinedTopic topic = node.join("news");
   private final List<Promise<Validation>> judgements = new ArrayList<>();
 

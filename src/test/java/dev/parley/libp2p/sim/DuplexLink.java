@@ -2,11 +2,11 @@ package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.ForwardingDuplex;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 
 /** Something on top of a link, with the addresses of the link. */
-record DuplexLink(Duplex duplex, Link link) implements Link, ForwardingDuplex {
+record DuplexLink(Duplex duplex, RawConnection link) implements RawConnection, ForwardingDuplex {
 
   @Override
   public Multiaddr localAddress() {

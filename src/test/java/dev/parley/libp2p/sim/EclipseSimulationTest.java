@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
@@ -40,7 +41,7 @@ class EclipseSimulationTest {
         new Cluster(41, SimOptions.DEFAULT.withLatency(Latency.fixed(50)))
             .withAddresses(index -> address(index, 10));
     GossipWorld world =
-        new GossipWorld(cluster, GossipOptions.ANONYMOUS.withMesh(GossipWorld.DEGREE_8))
+        new GossipWorld(cluster, Copy.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8))
             .withSilent(index -> index >= HONEST);
     cluster.start(HONEST).connectRandomly(12).run(10_000);
     startSybils(cluster);

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.libp2p.Link;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -8,14 +8,14 @@ import java.nio.charset.StandardCharsets;
 /** One end of a link, and all that was heard there. */
 final class End {
 
-  final Link link;
+  final RawConnection link;
   private final StringBuilder read = new StringBuilder();
   int count;
   int ended;
   int closed;
   Throwable cause;
 
-  End(Link link) {
+  End(RawConnection link) {
     this.link = link;
   }
 

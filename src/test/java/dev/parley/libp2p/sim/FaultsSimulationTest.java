@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.kad.KademliaOptions;
@@ -20,9 +21,10 @@ class FaultsSimulationTest {
   private static final int SEEDS = 3;
   private static final long FAULTS_MILLIS = 300_000;
   private static final long CALM_MILLIS = 300_000;
-  private static final KademliaOptions KADEMLIA = KademliaOptions.DEFAULT.withRefreshMillis(60_000);
+  private static final KademliaOptions KADEMLIA =
+      Copy.with(KademliaOptions.DEFAULT, "refreshMillis", 60_000);
   private static final GossipOptions GOSSIP =
-      GossipOptions.ANONYMOUS.withMesh(GossipWorld.DEGREE_8);
+      Copy.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
 
   @Test
   void after_faults_of_all_kinds_every_message_reaches_every_host() {

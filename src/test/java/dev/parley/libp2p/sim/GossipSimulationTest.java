@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.pubsub.GossipOptions;
@@ -30,7 +31,7 @@ class GossipSimulationTest {
   private static final SimOptions INTERNET =
       SimOptions.DEFAULT.withLatency(Latency.around(50, 0.6)).withLoss(0.01);
   private static final GossipOptions OPTIONS =
-      GossipOptions.ANONYMOUS.withMesh(GossipWorld.DEGREE_8);
+      Copy.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
 
   /** Until every host has a mesh. */
   private static final long WARM_UP_MILLIS = 10_000;

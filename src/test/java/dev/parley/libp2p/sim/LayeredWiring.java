@@ -1,11 +1,12 @@
 package dev.parley.libp2p.sim;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.noise.Noise;
 import dev.parley.libp2p.yamux.YamuxOptions;
@@ -22,9 +23,9 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
   /** What is on a link. */
   interface Layer {
 
-    Future<Duplex> dialled(Link link);
+    Future<Duplex> dialled(RawConnection link);
 
-    void accepted(Link link, Consumer<Duplex> ready);
+    void accepted(RawConnection link, Consumer<Duplex> ready);
   }
 
   /** A handshake on each link, and the sealed channel in its place. */
@@ -91,14 +92,14 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
     }
 
     @Override
-    public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+    public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
       return transport
           .dial(address, timeoutMillis)
           .compose(link -> layer.dialled(link).map(duplex -> new DuplexLink(duplex, link)));
     }
 
     @Override
-    public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+    public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
       return transport.listen(
           address,
           link -> layer.accepted(link, duplex -> accepted.accept(new DuplexLink(duplex, link))));
@@ -108,12 +109,12 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
   private record Sealing(Noise noise) implements Layer {
 
     @Override
-    public Future<Duplex> dialled(Link link) {
+    public Future<Duplex> dialled(RawConnection link) {
       return noise.secure(link, true, null).map(secured -> secured.channel());
     }
 
     @Override
-    public void accepted(Link link, Consumer<Duplex> ready) {
+    public void accepted(RawConnection link, Consumer<Duplex> ready) {
       noise.secure(link, false, null).onSuccess(secured -> ready.accept(secured.channel()));
     }
   }
@@ -121,17 +122,21 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
   private record Muxing(Loop loop) implements Layer {
 
     @Override
-    public Future<Duplex> dialled(Link link) {
+    public Future<Duplex> dialled(RawConnection link) {
       return Future.succeededFuture(session(link, true).open());
     }
 
     @Override
-    public void accepted(Link link, Consumer<Duplex> ready) {
+    public void accepted(RawConnection link, Consumer<Duplex> ready) {
       session(link, false).streamHandler(ready);
     }
 
-    private YamuxSession session(Link link, boolean initiator) {
-      return new YamuxSession(link, initiator, loop, YamuxOptions.DEFAULT.withPing(0, 0));
+    private YamuxSession session(RawConnection link, boolean initiator) {
+      return new YamuxSession(
+          link,
+          initiator,
+          loop,
+          Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0));
     }
   }
 }

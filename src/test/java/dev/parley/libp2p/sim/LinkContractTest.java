@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.net.WebSocketServerTransport;
 import io.netty.buffer.ByteBuf;
@@ -113,8 +113,8 @@ class LinkContractTest {
   @MethodSource("networks")
   void bytes_that_come_before_any_reader_wait_for_it(Supplier<Wiring> network) {
     try (Wiring wiring = network.get()) {
-      List<Link> accepted = new ArrayList<>();
-      Link near = link(wiring, accepted);
+      List<RawConnection> accepted = new ArrayList<>();
+      RawConnection near = link(wiring, accepted);
       wiring.run(() -> near.write(End.text("early")));
       wiring.settle();
       End far = new End(accepted.get(0));
@@ -367,7 +367,7 @@ class LinkContractTest {
   private record Ends(End near, End far) {}
 
   private static Ends connect(Wiring wiring) {
-    List<Link> accepted = new ArrayList<>();
+    List<RawConnection> accepted = new ArrayList<>();
     End near = new End(link(wiring, accepted));
     End far = new End(accepted.get(0));
     wiring.run(near::watch);
@@ -375,10 +375,11 @@ class LinkContractTest {
     return new Ends(near, far);
   }
 
-  private static Link link(Wiring wiring, List<Link> accepted) {
+  private static RawConnection link(Wiring wiring, List<RawConnection> accepted) {
     Transport.Listener listener =
         wiring.await(() -> wiring.transport().listen(wiring.somewhere(), accepted::add)).result();
-    Link near = wiring.await(() -> wiring.dialler().dial(listener.address(), 5_000)).result();
+    RawConnection near =
+        wiring.await(() -> wiring.dialler().dial(listener.address(), 5_000)).result();
     wiring.until("it is accepted", () -> !accepted.isEmpty());
     return near;
   }

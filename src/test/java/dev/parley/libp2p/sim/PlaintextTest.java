@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Security.Secured;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -28,7 +28,7 @@ class PlaintextTest {
 
   @Test
   void each_side_learns_the_key_and_the_muxers_of_the_other() {
-    Link[] links = links();
+    RawConnection[] links = links();
     Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, bob.peerId());
     Future<Secured> far = new Plaintext(bob, List.of()).secure(links[1], false, null);
     wiring.settle();
@@ -40,7 +40,7 @@ class PlaintextTest {
 
   @Test
   void data_after_the_handshake_goes_to_the_next_layer() {
-    Link[] links = links();
+    RawConnection[] links = links();
     Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, null);
     Future<Secured> far = new Plaintext(bob, YAMUX).secure(links[1], false, null);
     links[1].write(End.text("and then"));
@@ -54,7 +54,7 @@ class PlaintextTest {
 
   @Test
   void an_unexpected_peer_is_refused() {
-    Link[] links = links();
+    RawConnection[] links = links();
     PeerId expected = PrivateKey.generate(KeyType.ED25519, new Random(3)).peerId();
     Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, expected);
     Future<Secured> far = new Plaintext(bob, YAMUX).secure(links[1], false, null);
@@ -66,13 +66,13 @@ class PlaintextTest {
   @Test
   void garbage_silence_and_an_early_end_fail_the_handshake() {
     for (byte[] nonsense : List.of(new byte[] {-1, -1, -1}, new byte[] {2, 9, 9}, new byte[] {0})) {
-      Link[] links = links();
+      RawConnection[] links = links();
       Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, null);
       wiring.run(() -> links[1].write(Unpooled.wrappedBuffer(nonsense)));
       wiring.settle();
       assertThat(near.failed()).isTrue();
     }
-    Link[] links = links();
+    RawConnection[] links = links();
     Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, null);
     wiring.run(() -> links[1].end());
     wiring.settle();
@@ -83,7 +83,7 @@ class PlaintextTest {
   void random_bytes_only_fail_the_handshake() {
     Random random = new Random(5);
     for (int i = 0; i < 300; i++) {
-      Link[] links = links();
+      RawConnection[] links = links();
       Future<Secured> near = new Plaintext(ann, YAMUX).secure(links[0], true, null);
       byte[] noise = new byte[random.nextInt(100)];
       random.nextBytes(noise);
@@ -98,11 +98,12 @@ class PlaintextTest {
     }
   }
 
-  private Link[] links() {
-    List<Link> accepted = new ArrayList<>();
+  private RawConnection[] links() {
+    List<RawConnection> accepted = new ArrayList<>();
     var listener =
         wiring.await(() -> wiring.transport().listen(wiring.somewhere(), accepted::add)).result();
-    Link near = wiring.await(() -> wiring.dialler().dial(listener.address(), 5_000)).result();
-    return new Link[] {near, accepted.get(0)};
+    RawConnection near =
+        wiring.await(() -> wiring.dialler().dial(listener.address(), 5_000)).result();
+    return new RawConnection[] {near, accepted.get(0)};
   }
 }

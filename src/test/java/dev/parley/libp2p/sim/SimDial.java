@@ -2,8 +2,8 @@ package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.sim.SimHost.Listening;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -20,7 +20,7 @@ final class SimDial {
   private final String ip;
   private final int port;
   private final long latency;
-  private final Promise<Link> promise = Promise.promise();
+  private final Promise<RawConnection> promise = Promise.promise();
   private Loop.Timer timeout;
   private long retryMillis = FIRST_RETRY_MILLIS;
   private boolean over;
@@ -34,7 +34,7 @@ final class SimDial {
     this.latency = network.latency(from.ip(), ip);
   }
 
-  Future<Link> start(long timeoutMillis) {
+  Future<RawConnection> start(long timeoutMillis) {
     timeout = loop.schedule(timeoutMillis, () -> fail(Reason.TIMEOUT, "did not answer in time"));
     network.after(latency, this::ask);
     return promise.future();

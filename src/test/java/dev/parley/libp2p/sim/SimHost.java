@@ -1,8 +1,8 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ final class SimHost {
   private boolean off;
 
   /** Who takes the links that arrive at a port, and where. */
-  record Listening(Loop loop, Consumer<Link> accepted) {}
+  record Listening(Loop loop, Consumer<RawConnection> accepted) {}
 
   SimHost(String ip) {
     this.ip = ip;

@@ -2,14 +2,14 @@ package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
 /** One end of a simulated TCP connection. */
-final class SimLink implements Link {
+final class SimLink implements RawConnection {
 
   private final SimNetwork network;
   private final SimHost machine;

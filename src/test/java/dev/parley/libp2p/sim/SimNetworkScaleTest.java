@@ -2,9 +2,9 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import io.netty.buffer.Unpooled;
 import java.util.Random;
@@ -50,7 +50,7 @@ class SimNetworkScaleTest {
     }
   }
 
-  private static void chat(Loop loop, Link link) {
+  private static void chat(Loop loop, RawConnection link) {
     link.reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
     loop.every(1_000, () -> link.write(Unpooled.wrappedBuffer(new byte[100])));
   }

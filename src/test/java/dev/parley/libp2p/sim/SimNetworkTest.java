@@ -3,8 +3,8 @@ package dev.parley.libp2p.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -26,13 +26,13 @@ class SimNetworkTest {
       new SimNetwork(time, SimOptions.DEFAULT.withLatency(Latency.fixed(50)));
   private final List<String> events = new ArrayList<>();
 
-  private Link near;
-  private Link far;
+  private RawConnection near;
+  private RawConnection far;
 
   @Test
   void a_dial_takes_a_round_trip() {
     listen(BOB, 4001);
-    Future<Link> dialled = dial(ANN, BOB, 4001, 10_000);
+    Future<RawConnection> dialled = dial(ANN, BOB, 4001, 10_000);
 
     time.run(99);
     assertThat(dialled.isComplete()).isFalse();
@@ -239,7 +239,7 @@ class SimNetworkTest {
     watch("far", far);
   }
 
-  private void watch(String name, Link link) {
+  private void watch(String name, RawConnection link) {
     link.reader(
         bytes ->
             events.add(
@@ -261,7 +261,7 @@ class SimNetworkTest {
     network.transport(time.loop(), ip).listen(address(ip, port), link -> far = link);
   }
 
-  private Future<Link> dial(String from, String to, int port, long timeout) {
+  private Future<RawConnection> dial(String from, String to, int port, long timeout) {
     return network.transport(time.loop(), from).dial(address(to, port), timeout);
   }
 

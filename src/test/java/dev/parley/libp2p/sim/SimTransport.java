@@ -3,9 +3,9 @@ package dev.parley.libp2p.sim;
 import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.sim.SimHost.Listening;
 import io.vertx.core.Future;
@@ -31,7 +31,7 @@ final class SimTransport implements Transport {
   }
 
   @Override
-  public Future<Link> dial(Multiaddr address, long timeoutMillis) {
+  public Future<RawConnection> dial(Multiaddr address, long timeoutMillis) {
     if (!reaches(address) || address.port() == 0) {
       return failed(address + " is not an address of this network");
     }
@@ -40,7 +40,7 @@ final class SimTransport implements Transport {
   }
 
   @Override
-  public Future<Listener> listen(Multiaddr address, Consumer<Link> accepted) {
+  public Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted) {
     if (!reaches(address) || !isOwn(address.host())) {
       return failed(address + " is not an address of this machine");
     }

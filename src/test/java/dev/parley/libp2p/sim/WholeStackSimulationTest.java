@@ -2,6 +2,7 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Copy;
 import dev.parley.TestSize;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
@@ -29,7 +30,7 @@ class WholeStackSimulationTest {
   private static String run(long seed) {
     Cluster cluster = new Cluster(seed, POOR).withNoise();
     KademliaWorld kademlia = new KademliaWorld(cluster, KademliaOptions.DEFAULT);
-    GossipOptions signed = GossipOptions.DEFAULT.withMesh(GossipWorld.DEGREE_8);
+    GossipOptions signed = Copy.with(GossipOptions.DEFAULT, "mesh", GossipWorld.DEGREE_8);
     GossipWorld gossip = new GossipWorld(cluster, signed, kademlia::start);
     cluster.start(HOSTS);
     kademlia.enterThroughTheFirst(200);

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.yamux;
 
+import dev.parley.Copy;
 import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.Loop;
@@ -12,7 +13,8 @@ import java.util.function.Consumer;
 /** Two sessions at the ends of one link. */
 final class Sessions {
 
-  static final YamuxOptions QUIET = YamuxOptions.DEFAULT.withPing(0, 0);
+  static final YamuxOptions QUIET =
+      Copy.with(YamuxOptions.DEFAULT, "pingIntervalMillis", 0, "pingTimeoutMillis", 0);
 
   final LinkPair pair;
   final Loop loop;

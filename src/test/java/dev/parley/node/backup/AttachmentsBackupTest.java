@@ -3,13 +3,13 @@ package dev.parley.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.files.FakeLiveness;
-import dev.parley.files.FileDirectory;
-import dev.parley.files.FileStore;
-import dev.parley.files.SampleFile;
 import dev.parley.node.backup.BackupJob.Result;
+import dev.parley.node.files.FakeLiveness;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FileStore;
+import dev.parley.node.files.SampleFile;
+import dev.parley.node.store.Records;
 import dev.parley.protocol.Pieces;
-import dev.parley.store.Records;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class AttachmentsBackupTest {
   }
 
   private Result backUp() {
-    return job.run(BackupJob.KEEP_AS_BEFORE, Progress.NONE);
+    return job.run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE);
   }
 
   private static FileDirectory filesOf(Result result) {
@@ -56,11 +56,11 @@ class AttachmentsBackupTest {
   }
 
   private static List<String> problems(Result result) {
-    return new BackupCheck().problems(result.backup(), Progress.NONE);
+    return new BackupCheck().problems(result.backup(), BackupProgress.NONE);
   }
 
   private FileStore restore(Result result) {
-    Restore.run(result.backup(), directory.resolve("restored"), Progress.NONE);
+    Restore.run(result.backup(), directory.resolve("restored"), BackupProgress.NONE);
     return records.storeIn(FileDirectory.in(directory.resolve("restored")));
   }
 

@@ -2,9 +2,10 @@ package dev.parley.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Warning;
+import dev.parley.Copy;
 import dev.parley.node.ParleyOptions;
-import dev.parley.store.db.Warnings;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.store.db.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class BackupScheduleTest {
   }
 
   private static ParleyOptions withMinFree(ParleyOptions options, long bytes) {
-    return options.withStore(options.store().withMinFreeDiskBytes(bytes));
+    return options.withStore(Copy.with(options.store(), "minFreeDiskBytes", bytes));
   }
 
   private List<Integer> numbers() {

@@ -13,8 +13,8 @@ import dev.parley.Programs;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.backup.BackupJob.Result;
 import dev.parley.node.backup.Manifest.Entry;
+import dev.parley.node.store.Verifier;
 import dev.parley.protocol.Bytes;
-import dev.parley.store.Verifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,17 +60,17 @@ class BackupTest {
   }
 
   private Result backUp() {
-    return job.run(BackupJob.KEEP_AS_BEFORE, Progress.NONE);
+    return job.run(BackupJob.KEEP_AS_BEFORE, BackupProgress.NONE);
   }
 
   private Path restore(Backup backup) {
     Path restored = directory.resolve("restored-" + restores++);
-    Restore.run(backup, restored, Progress.NONE);
+    Restore.run(backup, restored, BackupProgress.NONE);
     return restored;
   }
 
   private static List<String> problems(Backup backup) {
-    return new BackupCheck().problems(backup, Progress.NONE);
+    return new BackupCheck().problems(backup, BackupProgress.NONE);
   }
 
   private void create(String... names) throws IOException {
@@ -122,7 +122,7 @@ class BackupTest {
   void tables_that_are_compacted_away_while_they_are_copied_are_not_missed() {
     node.writeTable(100);
     AtomicBoolean isFirst = new AtomicBoolean(true);
-    Progress compactOnce =
+    BackupProgress compactOnce =
         (done, total) -> {
           if (isFirst.getAndSet(false)) {
             node.writeTable(10);
@@ -155,7 +155,7 @@ class BackupTest {
   void a_second_backup_shares_the_tables_and_survives_the_first() throws IOException {
     Result first = backUp();
     node.write();
-    Result second = job.run(1, Progress.NONE);
+    Result second = job.run(1, BackupProgress.NONE);
 
     assertThat(first.newBytes()).isEqualTo(first.manifest().bytes());
     assertThat(second.newBytes()).isLessThan(Files.size(largestTable(node.data)));
@@ -166,7 +166,7 @@ class BackupTest {
   @Test
   void the_number_to_keep_is_remembered_and_other_files_stay() throws IOException {
     Files.writeString(target.resolve("notes.txt"), "mine");
-    job.run(2, Progress.NONE);
+    job.run(2, BackupProgress.NONE);
     backUp();
     backUp();
 
@@ -179,7 +179,7 @@ class BackupTest {
     backUp();
     InstantSource past = InstantSource.fixed(Instant.parse("2001-01-01T00:00:00Z"));
     Result late =
-        new BackupJob(node.data, job.keyFile(), job.target(), 0, past).run(1, Progress.NONE);
+        new BackupJob(node.data, job.keyFile(), job.target(), 0, past).run(1, BackupProgress.NONE);
 
     assertThat(job.target().backups()).containsExactly(late.backup());
   }
@@ -205,7 +205,7 @@ class BackupTest {
       Path key = Files.move(job.keyFile(), directory.resolve("elsewhere.key"));
       BackupJob withKey = new BackupJob(node.data, key, job.target(), 0, job.clock());
 
-      Path restored = restore(withKey.run(1, Progress.NONE).backup());
+      Path restored = restore(withKey.run(1, BackupProgress.NONE).backup());
 
       assertThat(digestOf(restored.resolve("more"))).isEqualTo(other.digest());
       assertThat(restored.resolve("node.key")).hasSameBinaryContentAs(key);
@@ -263,7 +263,7 @@ class BackupTest {
     Backup backup = backUp().backup();
     Path data = Files.setOwner(Files.createDirectory(directory.resolve("theirs")), user);
     Path bait = Files.setOwner(Files.createDirectory(data.resolve("restoring")), user);
-    assertThatThrownBy(() -> Restore.run(backup, data, Progress.NONE))
+    assertThatThrownBy(() -> Restore.run(backup, data, BackupProgress.NONE))
         .hasMessageContaining("belongs to another user");
     Files.delete(bait);
 
@@ -294,7 +294,7 @@ class BackupTest {
     backUp();
     Files.delete(Manifest.in(backUp().backup().folder()));
 
-    job.run(2, Progress.NONE);
+    job.run(2, BackupProgress.NONE);
 
     assertThat(job.target().backups()).extracting(Backup::number).containsExactly(2, 3, 4);
   }
@@ -314,7 +314,7 @@ class BackupTest {
         }
         String name = file.getFileName().toString();
         assertThat(problems(backup)).singleElement().asString().contains(backup.name(), name);
-        assertThatThrownBy(() -> Restore.run(backup, empty, Progress.NONE))
+        assertThatThrownBy(() -> Restore.run(backup, empty, BackupProgress.NONE))
             .isInstanceOf(BackupException.Damaged.class)
             .hasMessageContaining(name);
         assertThat(empty).isEmptyDirectory();
@@ -340,7 +340,7 @@ class BackupTest {
     Backup first = backUp().backup();
     damage(largestTable(node.data));
 
-    assertThatThrownBy(() -> job.run(1, Progress.NONE)).hasMessageContaining("parley repair");
+    assertThatThrownBy(() -> job.run(1, BackupProgress.NONE)).hasMessageContaining("parley repair");
     assertThat(job.target().backups()).containsExactly(first);
     assertThat(problems(first)).isEmpty();
     assertThat(job.target().unfinished()).doesNotExist();
@@ -384,7 +384,7 @@ class BackupTest {
   void a_target_of_another_node_or_inside_of_the_data_is_refused() throws IOException {
     backUp();
     try (SampleNode other = new SampleNode(directory.resolve("other"))) {
-      assertThatThrownBy(() -> SampleNode.job(other.data, target).run(1, Progress.NONE))
+      assertThatThrownBy(() -> SampleNode.job(other.data, target).run(1, BackupProgress.NONE))
           .hasMessageContaining("backups of another node");
     }
     assertThatThrownBy(SampleNode.job(node.data, node.data.resolve("inside"))::createTarget)
@@ -396,11 +396,11 @@ class BackupTest {
   void a_restore_takes_an_empty_mount_point_and_refuses_any_other_directory() throws IOException {
     Backup backup = backUp().backup();
     Path mounted = Files.createDirectories(directory.resolve("disk/lost+found")).getParent();
-    Restore.run(backup, mounted, Progress.NONE);
+    Restore.run(backup, mounted, BackupProgress.NONE);
     assertThat(digestOf(mounted)).isEqualTo(node.digest());
 
     List<Path> before = filesIn(node.data);
-    assertThatThrownBy(() -> Restore.run(backup, node.data, Progress.NONE))
+    assertThatThrownBy(() -> Restore.run(backup, node.data, BackupProgress.NONE))
         .hasMessageContaining("is not empty");
     assertThat(filesIn(node.data)).isEqualTo(before);
   }

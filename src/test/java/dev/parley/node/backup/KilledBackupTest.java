@@ -31,7 +31,7 @@ class KilledBackupTest {
   public static void main(String[] arguments) {
     Path data = Path.of(arguments[1]);
     Path target = Path.of(arguments[2]);
-    Progress hang =
+    BackupProgress hang =
         (done, total) -> {
           if (done > total / 3) {
             System.out.println("hanging");
@@ -51,7 +51,7 @@ class KilledBackupTest {
     node.writeTable(100);
     job = SampleNode.job(node.data, directory.resolve("backups"));
     job.createTarget();
-    first = job.run(1, Progress.NONE).backup();
+    first = job.run(1, BackupProgress.NONE).backup();
   }
 
   @AfterEach
@@ -83,20 +83,22 @@ class KilledBackupTest {
     node.writeTable(300);
     long before = LastBackup.read(node.data);
     startHanging("backup", node.data);
-    assertThatThrownBy(() -> job.run(1, Progress.NONE)).isInstanceOf(BackupException.Busy.class);
+    assertThatThrownBy(() -> job.run(1, BackupProgress.NONE))
+        .isInstanceOf(BackupException.Busy.class);
     node.writeTable(10);
 
     process.destroyForcibly().waitFor();
 
     assertThat(job.target().unfinished()).isNotEmptyDirectory();
     assertThat(job.target().backups()).containsExactly(first);
-    assertThat(new BackupCheck().problems(first, Progress.NONE)).isEmpty();
+    assertThat(new BackupCheck().problems(first, BackupProgress.NONE)).isEmpty();
     assertThat(LastBackup.read(node.data)).isEqualTo(before);
     assertThat(Directories.list(node.data))
         .extracting(path -> path.getFileName().toString())
         .containsExactly("db", LastBackup.NAME, "node.key");
 
-    Restore.run(job.run(1, Progress.NONE).backup(), directory.resolve("new"), Progress.NONE);
+    Restore.run(
+        job.run(1, BackupProgress.NONE).backup(), directory.resolve("new"), BackupProgress.NONE);
     assertThat(digestOf(directory.resolve("new"))).isEqualTo(node.digest());
     assertThat(job.target().unfinished()).doesNotExist();
   }
@@ -105,7 +107,7 @@ class KilledBackupTest {
   void no_node_starts_after_a_killed_restore_until_it_is_repeated() throws Exception {
     Path restored = Files.createDirectory(directory.resolve("new"));
     startHanging("restore", restored);
-    assertThatThrownBy(() -> Restore.run(first, restored, Progress.NONE))
+    assertThatThrownBy(() -> Restore.run(first, restored, BackupProgress.NONE))
         .hasMessageContaining("another restore");
 
     process.destroyForcibly().waitFor();
@@ -113,7 +115,7 @@ class KilledBackupTest {
     assertThatThrownBy(() -> NodeFiles.requireDirectory(restored))
         .isInstanceOf(CannotStart.class)
         .hasMessageContaining("parley restore");
-    Restore.run(first, restored, Progress.NONE);
+    Restore.run(first, restored, BackupProgress.NONE);
     NodeFiles.requireDirectory(restored);
     assertThat(digestOf(restored)).isEqualTo(node.digest());
   }

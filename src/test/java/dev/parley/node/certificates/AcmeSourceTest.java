@@ -3,9 +3,10 @@ package dev.parley.node.certificates;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Warning;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.Copy;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -62,7 +63,8 @@ class AcmeSourceTest {
             .actualPort();
     Path root = Files.writeString(directory.resolve("root.pem"), own.certificate());
     URI url = URI.create("https://127.0.0.1:" + port + "/dir");
-    options = HttpsOptions.OFF.withDomain(NAME).withAuthority(url, root, "");
+    options =
+        Copy.with(HttpsOptions.OFF.withDomain(NAME), "acmeUrl", url, "acmeRoot", root, "email", "");
   }
 
   @AfterEach
@@ -97,15 +99,15 @@ class AcmeSourceTest {
 
   @Test
   void a_node_that_crashes_in_each_order_keeps_to_the_budgets() {
-    JsonObject saved = new Backoff().toJson();
+    JsonObject saved = new OrderSchedule().toJson();
     int orders = 0;
     for (int minute = 0; minute < 7 * 24 * 60; minute++) {
       Instant time = now.plus(Duration.ofMinutes(minute));
-      Backoff backoff = Backoff.of(saved);
-      if (!time.isBefore(backoff.next(1))) {
-        backoff.attempting(time);
-        backoff.ordering(time);
-        saved = backoff.toJson();
+      OrderSchedule schedule = OrderSchedule.of(saved);
+      if (!time.isBefore(schedule.next(1))) {
+        schedule.attempting(time);
+        schedule.ordering(time);
+        saved = schedule.toJson();
         assertThat(++orders).isLessThanOrEqualTo(5 + minute / 15);
       }
     }
@@ -140,7 +142,7 @@ class AcmeSourceTest {
 
   @Test
   void an_authority_that_is_not_trusted_gets_no_request() throws Exception {
-    options = options.withAuthority(options.acmeUrl(), null, "");
+    options = Copy.with(options, "acmeUrl", options.acmeUrl(), "acmeRoot", null, "email", "");
 
     assertThat(failure()).contains("does not trust its certificate", "https.acme_root");
     assertThat(requests).isEmpty();
@@ -196,7 +198,15 @@ class AcmeSourceTest {
   @Test
   void the_certificate_of_another_authority_is_served_until_it_is_replaced() throws Exception {
     startWithCertificate();
-    options = options.withAuthority(options.acmeUrl().resolve("/other"), options.acmeRoot(), "");
+    options =
+        Copy.with(
+            options,
+            "acmeUrl",
+            options.acmeUrl().resolve("/other"),
+            "acmeRoot",
+            options.acmeRoot(),
+            "email",
+            "");
     start();
 
     assertThat(triesToRenewAfter(Duration.ZERO)).isTrue();

@@ -2,8 +2,8 @@ package dev.parley.node.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Warning;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.HttpsOptions;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.List;

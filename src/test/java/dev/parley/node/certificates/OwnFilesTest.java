@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.parley.bus.Warning;
+import dev.parley.Copy;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.http.tls.Certificates;
-import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -39,9 +40,12 @@ class OwnFilesTest {
   @BeforeEach
   void create() {
     HttpsOptions options =
-        HttpsOptions.OFF
-            .withDomain(NAME)
-            .withFiles(directory.resolve("chain.pem"), directory.resolve("key.pem"));
+        Copy.with(
+            HttpsOptions.OFF.withDomain(NAME),
+            "certificate",
+            directory.resolve("chain.pem"),
+            "key",
+            directory.resolve("key.pem"));
     files = new OwnFiles(options, served, clock);
   }
 
@@ -121,7 +125,7 @@ class OwnFilesTest {
   @Test
   void the_end_of_a_certificate_is_announced() {
     served.set(TestCertificate.of(NAME).certified());
-    Expiry expiry = new Expiry(served, NAME, clock);
+    CertificateExpiry expiry = new CertificateExpiry(served, NAME, clock);
     clock.advance(Duration.ofDays(75));
     assertThat(expiry.warning()).isNull();
     clock.advance(Duration.ofDays(2));

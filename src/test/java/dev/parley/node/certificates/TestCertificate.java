@@ -1,6 +1,6 @@
 package dev.parley.node.certificates;
 
-import dev.parley.http.tls.CertifiedKey;
+import dev.parley.node.http.tls.CertifiedKey;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -48,8 +48,8 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
     await().atMost(PATIENCE).until(() -> members().size() == count);
   }
 
-  RoutingTable table() {
-    return (RoutingTable) ((VertxInternal) vertx).clusterManager();
+  RejoiningClusterManager table() {
+    return (RejoiningClusterManager) ((VertxInternal) vertx).clusterManager();
   }
 
   ProtocolStack protocols() {

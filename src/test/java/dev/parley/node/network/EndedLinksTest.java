@@ -3,14 +3,14 @@ package dev.parley.node.network;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Invitation;
-import dev.parley.bus.NetworkState;
-import dev.parley.bus.Query;
-import dev.parley.bus.ReaderClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.NodeRole;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.OpType;

@@ -4,14 +4,14 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.bus.MembersPage.Member;
-import dev.parley.bus.ReaderClient;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.MembersPage.Member;
+import dev.parley.node.bus.ReaderClient;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;

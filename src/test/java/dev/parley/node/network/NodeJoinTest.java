@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
-import dev.parley.bus.ReaderClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.network.NetworkFile.Stage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

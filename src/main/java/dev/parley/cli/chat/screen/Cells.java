@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.shell.Printable;
+import dev.parley.cli.shell.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.AttributedString;

@@ -1,17 +1,14 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.interactive.Commands;
+import dev.parley.cli.chat.interactive.ModelThread;
 import dev.parley.cli.chat.screen.Key.Press;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Attributes.LocalFlag;
@@ -29,19 +26,17 @@ public final class ChatWindow {
 
   private static final String PASTES_ON = "\u001b[?2004h";
   private static final String PASTES_OFF = "\u001b[?2004l";
-  private static final int STATUS_SECONDS = 15;
   private static final long SHORTEST_WAIT_MS = 50;
 
   private final Terminal terminal;
   private final Painter painter;
-  private final ScheduledExecutorService thread;
+  private final ModelThread thread;
   private final ScreenModel model;
   private final LongSupplier clock;
 
   private final KeyActions actions;
 
   private Size size;
-  private boolean isDrawDue;
 
   /** Removes the next message of the open conversation that disappears; null for none. */
   private ScheduledFuture<?> removal;
@@ -59,10 +54,10 @@ public final class ChatWindow {
     this.terminal = terminal;
     this.clock = client.encrypted().plain()::nowMs;
     this.painter = new Painter(terminal);
-    this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
+    this.thread = new ModelThread(this::failed, this::draw);
     Runnable bell = rings ? () -> terminal.puts(Capability.bell) : () -> {};
-    this.model = new ScreenModel(client, this::change, marksRead, bell);
-    Commands commands = new Commands(client.encrypted(), model, downloads);
+    this.model = new ScreenModel(client, thread, marksRead, bell);
+    Commands commands = new Commands(model, downloads);
     this.actions = new KeyActions(model, commands, new Finder(model, client));
   }
 
@@ -72,25 +67,25 @@ public final class ChatWindow {
     Attributes keys = terminal.getAttributes();
     keys.setLocalFlag(LocalFlag.ISIG, false);
     terminal.setAttributes(keys);
-    terminal.handle(Signal.WINCH, signal -> change(this::resize));
+    terminal.handle(Signal.WINCH, signal -> thread.execute(this::resize));
     terminal.puts(Capability.enter_ca_mode);
     terminal.writer().write(PASTES_ON);
+    Optional<String> unsent = Optional.empty();
     try {
-      change(this::resize);
+      thread.execute(this::resize);
       model.fetch.start();
       model.core.start();
-      thread.scheduleWithFixedDelay(
-          () -> change(this::tick), STATUS_SECONDS, STATUS_SECONDS, TimeUnit.SECONDS);
-      return readKeys();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e.getCause());
+      thread.onTick(this::tick);
+      int code = readKeys();
+      unsent = thread.call(model::unsentNotice);
+      return code;
     } finally {
       model.fetch.stop();
       model.core.stop();
-      thread.shutdownNow();
-      thread.awaitTermination(1, TimeUnit.SECONDS);
+      thread.stop();
       terminal.writer().write(PASTES_OFF);
       terminal.puts(Capability.exit_ca_mode);
+      unsent.ifPresent(terminal.writer()::println);
       terminal.flush();
       terminal.setAttributes(before);
     }
@@ -101,14 +96,14 @@ public final class ChatWindow {
     model.fetch.tick();
   }
 
-  private int readKeys() throws InterruptedException, ExecutionException {
+  private int readKeys() throws InterruptedException {
     Keyboard keyboard = new Keyboard(terminal.reader());
     while (true) {
       Press press = keyboard.next();
       if (press == null) {
         return 0;
       }
-      Optional<Integer> end = thread.submit(() -> press(press)).get();
+      Optional<Integer> end = thread.call(() -> press(press));
       if (end.isPresent()) {
         return end.get();
       }
@@ -116,42 +111,15 @@ public final class ChatWindow {
   }
 
   private Optional<Integer> press(Press press) {
-    drawSoon();
     if (press.key() == Key.REDRAW) {
       resize();
       return Optional.empty();
     }
-    try {
-      return actions.press(press, view());
-    } catch (RuntimeException e) {
-      model.notice = Notices.of(e);
-      return Optional.empty();
-    }
+    return actions.press(press, view());
   }
 
-  /** Changes the model on its thread, and draws it. */
-  private void change(Runnable change) {
-    try {
-      thread.execute(
-          () -> {
-            try {
-              change.run();
-            } catch (RuntimeException e) {
-              model.notice = Notices.of(e);
-            }
-            drawSoon();
-          });
-    } catch (RejectedExecutionException e) {
-      // The window is closed.
-    }
-  }
-
-  /** Schedules one redraw after all queued tasks. */
-  private void drawSoon() {
-    if (!isDrawDue) {
-      isDrawDue = true;
-      thread.execute(this::draw);
-    }
+  private void failed(Throwable failure) {
+    model.failed(failure);
   }
 
   private void resize() {
@@ -167,7 +135,6 @@ public final class ChatWindow {
   }
 
   private void draw() {
-    isDrawDue = false;
     painter.paint(view().draw());
     scheduleRemoval();
   }
@@ -176,14 +143,13 @@ public final class ChatWindow {
     if (removal != null) {
       removal.cancel(false);
     }
-    Runnable remove = () -> change(model.core::removeDisappeared);
     removal =
         Optional.ofNullable(model.chats.open())
             .flatMap(Chat::nextDisappearance)
             .map(time -> Math.max(SHORTEST_WAIT_MS, time.toEpochMilli() - clock.getAsLong()))
             // A cancelled task stays queued until it is due. The regular tick draws again in time.
-            .filter(ms -> ms <= TimeUnit.SECONDS.toMillis(STATUS_SECONDS))
-            .map(ms -> thread.schedule(remove, ms, TimeUnit.MILLISECONDS))
+            .filter(ms -> ms <= ModelThread.TICK_MS)
+            .map(ms -> thread.schedule(model.core::removeDisappeared, ms))
             .orElse(null);
   }
 }

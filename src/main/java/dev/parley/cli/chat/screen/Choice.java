@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.network.Colleague;
 import java.util.List;
 
@@ -21,7 +21,7 @@ record Choice(List<Line> lines, int chosen) {
    * @param message the message that was found, null for the conversation
    * @param colleague null unless {@code chat} is
    */
-  record Line(Chat chat, Entry message, Colleague colleague) {}
+  record Line(Chat chat, ChatMessage message, Colleague colleague) {}
 
   Choice {
     lines = List.copyOf(lines);

@@ -1,8 +1,11 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.client.chat.Entry;
+import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.shell.TimeText;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.Names;
+import dev.parley.client.network.Colleague;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.AttributedString;
@@ -10,8 +13,6 @@ import org.jline.utils.AttributedStyle;
 
 /** Draws the results of a search or jump. */
 final class ChoiceView {
-
-  private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
   private final ScreenModel model;
   private final int width;
@@ -44,14 +45,16 @@ final class ChoiceView {
 
   private String text(Choice.Line line) {
     if (line.chat() == null) {
-      return Colleagues.label(line.colleague());
+      // The address comes first, since anybody can take any name.
+      Colleague person = line.colleague();
+      return Names.shortened(person.address().toString()) + "  " + Cells.visible(person.name());
     }
     String chat = model.names.of(line.chat());
     if (line.message() == null) {
       return chat;
     }
-    Entry message = line.message();
-    return DATE.format(message.time().atZone(zone))
+    ChatMessage message = line.message();
+    return TimeText.DATE.format(message.time().atZone(zone))
         + "  "
         + chat
         + "  "

@@ -1,5 +1,8 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.interactive.SlashCommand;
+import dev.parley.cli.chat.text.EmojiNames;
+import dev.parley.cli.chat.text.TypedText;
 import dev.parley.client.chat.Chat;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -45,7 +48,7 @@ final class Completion {
 
   private List<String> find(String begin, boolean isFirst) {
     Chat open = model.chats.open();
-    Stream<String> commands = isFirst ? Commands.NAMES.stream() : Stream.empty();
+    Stream<String> commands = isFirst ? SlashCommand.NAMES.stream() : Stream.empty();
     Stream<String> members =
         open == null ? Stream.empty() : open.members().keySet().stream().map(model.names::of);
     Stream<String> chats = model.chats.sorted().stream().map(model.names::of);

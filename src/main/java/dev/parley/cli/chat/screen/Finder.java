@@ -3,13 +3,13 @@ package dev.parley.cli.chat.screen;
 import dev.parley.base.Malformed;
 import dev.parley.cli.chat.screen.Choice.Line;
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatModel;
-import dev.parley.client.chat.Entry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -125,9 +125,7 @@ final class Finder {
     }
     model.choice =
         new Choice(
-            found.stream()
-                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one), null))
-                .toList(),
+            found.stream().map(one -> new Line(model.chats.with(one.chat()), one, null)).toList(),
             0);
     if (!words.equals(words())) {
       search();

@@ -1,11 +1,12 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.interactive.InteractiveModel;
 import dev.parley.cli.chat.screen.Pane.ScrollPosition;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
-import dev.parley.client.chat.GroupUpdate;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.ChatTimer;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -43,7 +44,7 @@ final class HistoryView {
   private final Pane pane;
   private final int width;
   private final ZoneId zone;
-  private final Entry lastOwn;
+  private final ChatMessage lastOwn;
 
   HistoryView(ScreenModel model, Chat chat, int width, ZoneId zone) {
     this.model = model;
@@ -61,7 +62,7 @@ final class HistoryView {
       return all.subList(Math.max(0, all.size() - height), all.size());
     }
     ScrollPosition from = position();
-    Entry entry = from.bottom();
+    ChatMessage entry = from.bottom();
     int hidden = from.hidden();
     List<AttributedString> upwards = new ArrayList<>();
     while (entry != null && upwards.size() < height) {
@@ -98,7 +99,7 @@ final class HistoryView {
     if (pane.place == null) {
       return new ScrollPosition(last(), 0);
     }
-    Entry bottom = chat.entries().floor(pane.place.bottom());
+    ChatMessage bottom = chat.entries().floor(pane.place.bottom());
     if (bottom == null) {
       return new ScrollPosition(chat.entries().first(), 0);
     }
@@ -109,7 +110,7 @@ final class HistoryView {
 
   /** Scrolls to a message that the user has just chosen, unless it is visible. */
   void revealChosen(int height) {
-    Entry chosen =
+    ChatMessage chosen =
         pane.revealsChosen && pane.chosen != null ? chat.entry(pane.chosen).orElse(null) : null;
     pane.revealsChosen = false;
     if (chosen == null) {
@@ -117,7 +118,7 @@ final class HistoryView {
     }
     ScrollPosition from = position();
     int distance = -from.hidden();
-    Entry entry = from.bottom();
+    ChatMessage entry = from.bottom();
     while (entry != null && entry.compareTo(chosen) >= 0 && distance <= 2 * height) {
       distance += lines(entry).size();
       entry = above(entry);
@@ -132,7 +133,7 @@ final class HistoryView {
 
   /** The scroll position {@code lines} lines higher; null for the end. */
   private ScrollPosition move(ScrollPosition from, int lines) {
-    Entry entry = from.bottom();
+    ChatMessage entry = from.bottom();
     int hidden = from.hidden() + lines;
     while (hidden < 0) {
       entry = below(entry);
@@ -142,7 +143,7 @@ final class HistoryView {
       hidden += lines(entry).size();
     }
     for (int size = lines(entry).size(); hidden >= size; size = lines(entry).size()) {
-      Entry above = above(entry);
+      ChatMessage above = above(entry);
       if (above == null) {
         return new ScrollPosition(entry, size - 1);
       }
@@ -152,20 +153,20 @@ final class HistoryView {
     return hidden == 0 && entry.equals(last()) ? null : new ScrollPosition(entry, hidden);
   }
 
-  private Entry last() {
+  private ChatMessage last() {
     return chat.entries().isEmpty() ? null : chat.entries().last();
   }
 
-  private Entry above(Entry entry) {
+  private ChatMessage above(ChatMessage entry) {
     return firstDrawn(chat.entries().headSet(entry, false).descendingSet());
   }
 
-  private Entry below(Entry entry) {
+  private ChatMessage below(ChatMessage entry) {
     return firstDrawn(chat.entries().tailSet(entry, false));
   }
 
-  private Entry firstDrawn(Set<Entry> entries) {
-    for (Entry entry : entries) {
+  private ChatMessage firstDrawn(Set<ChatMessage> entries) {
+    for (ChatMessage entry : entries) {
       if (isDrawn(entry)) {
         return entry;
       }
@@ -174,14 +175,14 @@ final class HistoryView {
   }
 
   /** Of undecrypted texts in a row, the last one stands for all. */
-  private boolean isDrawn(Entry entry) {
-    Entry next = entry.isUndecrypted() ? chat.entries().higher(entry) : null;
+  private boolean isDrawn(ChatMessage entry) {
+    ChatMessage next = entry.isUndecrypted() ? chat.entries().higher(entry) : null;
     return next == null || !next.isUndecrypted();
   }
 
-  private List<AttributedString> lines(Entry entry) {
+  private List<AttributedString> lines(ChatMessage entry) {
     List<AttributedString> lines = new ArrayList<>();
-    Entry above = above(entry);
+    ChatMessage above = above(entry);
     if (above == null && !chat.hasEarlier()) {
       lines.addAll(updates(0, entry.hlc()));
     }
@@ -220,13 +221,13 @@ final class HistoryView {
         && !(entry.content() instanceof Content.Timer)) {
       lines.add(new AttributedString(" ".repeat(INDENT) + state(entry), QUIET));
     }
-    Entry below = below(entry);
+    ChatMessage below = below(entry);
     lines.addAll(updates(entry.hlc(), below == null ? Long.MAX_VALUE : below.hlc()));
     return lines;
   }
 
-  private String undecrypted(Entry last, Entry above) {
-    Set<Entry> row =
+  private String undecrypted(ChatMessage last, ChatMessage above) {
+    Set<ChatMessage> row =
         above == null
             ? chat.entries().headSet(last, true)
             : chat.entries().subSet(above, false, last, true);
@@ -235,15 +236,8 @@ final class HistoryView {
 
   private List<AttributedString> updates(long after, long until) {
     return chat.updates(after, until).stream()
-        .map(update -> aside("· " + describe(update)))
+        .map(update -> aside("· " + model.describe(update)))
         .toList();
-  }
-
-  private String describe(GroupUpdate update) {
-    boolean isJoin = update.action() == GroupUpdate.Action.JOINED;
-    boolean isByOther = !(isJoin ? update.op().target() : update.actor()).equals(model.self);
-    return update.describe(
-        user -> isByOther && user.equals(model.self) ? "you" : model.names.of(user));
   }
 
   /** A line whose mark is left of the indent, where the text of a message cannot imitate it. */
@@ -252,7 +246,7 @@ final class HistoryView {
     return new AttributedString(Cells.fit(line, width).stripTrailing(), QUIET);
   }
 
-  private void addText(Entry entry, List<AttributedString> lines) {
+  private void addText(ChatMessage entry, List<AttributedString> lines) {
     int nameWidth = Math.min(24, width - INDENT - 2);
     String name = Cells.fit(model.names.of(entry.author()), nameWidth).stripTrailing();
     // Reserve the width of the name in the first line.
@@ -277,26 +271,24 @@ final class HistoryView {
     }
   }
 
-  private TextView text(Entry entry, TextView view) {
+  private TextView text(ChatMessage entry, TextView view) {
     if (entry.deletedBy() != null) {
-      return view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
+      view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
+      return view;
     }
     if (entry.content() instanceof Content.Text text) {
       view.add(text.text(), text.markup());
       if (!text.files().isEmpty()) {
-        int number = chat.fileNumber(entry);
-        view.append(ContentText.labels(text.files(), number == 0 ? "" : "  /save " + number));
+        view.append(ContentText.labels(text.files(), InteractiveModel.saveCommand(chat, entry)));
       }
     } else {
       view.add(ContentText.of(entry.content(), ""), Markup.NONE);
     }
-    return view.note(entry.editedAt() == null ? "" : "(edited)")
-        .note(entry.disappearsAt() == null ? "" : "(disappears " + disappearance(entry) + ')')
-        .note(entry.remark().isEmpty() ? "" : '(' + entry.remark() + ')');
+    ContentText.notes(entry, time -> disappearance(entry, time.atZone(zone))).forEach(view::note);
+    return view;
   }
 
-  private String disappearance(Entry entry) {
-    ZonedDateTime time = entry.disappearsAt().atZone(zone);
+  private String disappearance(ChatMessage entry, ZonedDateTime time) {
     if (time.getYear() != day(entry).getYear()) {
       return DATE_WITH_YEAR.format(time);
     }
@@ -304,7 +296,7 @@ final class HistoryView {
   }
 
   /** Their mark is left of the indent, like that of an {@link #aside}. */
-  private void addReactions(Entry entry, List<AttributedString> lines) {
+  private void addReactions(ChatMessage entry, List<AttributedString> lines) {
     for (AttributedString row : ReactionsView.lines(entry.reactions(), width - INDENT)) {
       lines.add(
           new AttributedStringBuilder()
@@ -315,12 +307,12 @@ final class HistoryView {
   }
 
   /** The delivery status of the user's last message. */
-  private String state(Entry entry) {
+  private String state(ChatMessage entry) {
     int copies = model.core.copies(entry);
     return model
         .core
         .receipt(chat, entry)
-        .map(read -> read.time() == null ? "Read" : "Read " + TIME.format(read.time().atZone(zone)))
+        .map(read -> ContentText.of(read, time -> TIME.format(time.atZone(zone))))
         .orElse(copies == 1 ? "Sent" : "On " + copies + " nodes");
   }
 
@@ -330,7 +322,7 @@ final class HistoryView {
     return new AttributedString(Cells.fit(line, width), style);
   }
 
-  private LocalDate day(Entry entry) {
+  private LocalDate day(ChatMessage entry) {
     return entry.time().atZone(zone).toLocalDate();
   }
 }

@@ -1,16 +1,15 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.interactive.Commands;
 import dev.parley.cli.chat.screen.Key.Press;
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
+import dev.parley.cli.shell.LineConsole;
 import dev.parley.client.chat.Chat;
 import java.util.List;
 import java.util.Optional;
 
 /** Handles key presses. */
 final class KeyActions {
-
-  /** The exit code after Ctrl+C. */
-  static final int INTERRUPTED = 130;
 
   private final ScreenModel model;
   private final Commands commands;
@@ -54,7 +53,7 @@ final class KeyActions {
   private Optional<Integer> end(Key key) {
     InputLine input = model.input();
     if (key == Key.CLEAR_OR_LEAVE && model.mode == Mode.WRITE && input.isEmpty()) {
-      return Optional.of(INTERRUPTED);
+      return Optional.of(LineConsole.INTERRUPTED);
     } else if (key == Key.LEAVE_IF_EMPTY && input.isEmpty()) {
       return Optional.of(0);
     } else if (key == Key.SEND && model.mode == Mode.WRITE) {

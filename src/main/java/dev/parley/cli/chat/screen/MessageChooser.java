@@ -1,10 +1,12 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.interactive.MessageCommands;
 import dev.parley.cli.chat.screen.Key.Press;
-import dev.parley.client.Content;
+import dev.parley.cli.chat.text.EmojiNames;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Reactions.Reactor;
 import java.util.List;
 import java.util.Optional;
@@ -63,8 +65,8 @@ final class MessageChooser {
 
   private void move(Chat chat, boolean isUp) {
     Pane pane = model.pane(chat);
-    Entry from = pane.chosen == null ? null : chat.entry(pane.chosen).orElse(null);
-    Set<Entry> ahead;
+    ChatMessage from = pane.chosen == null ? null : chat.entry(pane.chosen).orElse(null);
+    Set<ChatMessage> ahead;
     if (from != null) {
       ahead =
           isUp
@@ -75,7 +77,8 @@ final class MessageChooser {
     } else {
       ahead = chat.entries().descendingSet();
     }
-    Optional<Entry> next = ahead.stream().filter(entry -> isChoosable(chat, entry)).findFirst();
+    Optional<ChatMessage> next =
+        ahead.stream().filter(entry -> isChoosable(chat, entry)).findFirst();
     if (next.isPresent()) {
       pane.choose(next.get());
     } else if (isUp && chat.hasEarlier()) {
@@ -86,7 +89,7 @@ final class MessageChooser {
     }
   }
 
-  private static boolean isChoosable(Chat chat, Entry entry) {
+  private static boolean isChoosable(Chat chat, ChatMessage entry) {
     return !entry.isPending()
         && !(entry.content() instanceof Content.Timer)
         && !entry.isUndecrypted();
@@ -94,18 +97,19 @@ final class MessageChooser {
 
   private void act(Chat chat, String key) {
     Pane pane = model.pane(chat);
-    Entry entry = chat.entry(pane.chosen).orElseThrow(() -> new Malformed("this message is gone"));
+    ChatMessage entry =
+        chat.entry(pane.chosen).orElseThrow(() -> new Malformed("this message is gone"));
     int number = key.charAt(0) - '1';
     if (number >= 0 && number < EmojiNames.QUICK.size()) {
-      commands.react(chat, EmojiNames.QUICK.get(number));
+      commands.react(EmojiNames.QUICK.get(number));
       pane.release();
       return;
     }
     switch (key) {
       case "+" -> pane.prepare(entry, "/react ");
       case "r" -> pane.prepare(entry, "/reply " + pane.input.take());
-      case "e" -> commands.edit(chat, "");
-      case "d" -> commands.askToDelete(chat);
+      case "e" -> commands.edit("");
+      case "d" -> commands.delete();
       case "f" -> pane.prepare(entry, "/forward ");
       case "g" -> goToQuote(chat, entry);
       case "w" -> showReactors(entry);
@@ -113,7 +117,7 @@ final class MessageChooser {
     }
   }
 
-  private void goToQuote(Chat chat, Entry reply) {
+  private void goToQuote(Chat chat, ChatMessage reply) {
     if (reply.quote() == null) {
       throw new Malformed("this message is not a reply");
     }
@@ -132,7 +136,7 @@ final class MessageChooser {
         });
   }
 
-  private void showReactors(Entry entry) {
+  private void showReactors(ChatMessage entry) {
     List<Reactor> reactors = entry.reactions().reactors();
     if (reactors.isEmpty()) {
       throw new Malformed("nobody has reacted to this message");

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.protocol.Hash;
 
 /**
@@ -15,7 +15,7 @@ final class Pane {
   ScrollPosition place;
 
   /** The message to scroll to once it is loaded, or null. */
-  Entry wanted;
+  ChatMessage wanted;
 
   /** The id of the message that commands act on, or null. */
   Hash chosen;
@@ -29,14 +29,14 @@ final class Pane {
   /** The text that a command has replaced in the input line; null if there is no such command. */
   private String draft;
 
-  void choose(Entry message) {
+  void choose(ChatMessage message) {
     chosen = message.id();
     isChoosing = true;
     revealsChosen = true;
   }
 
   /** Puts a command for a message into the input line, for the user to complete. */
-  void prepare(Entry message, String command) {
+  void prepare(ChatMessage message, String command) {
     choose(message);
     isChoosing = false;
     draft = draft == null ? input.text() : draft;
@@ -59,5 +59,5 @@ final class Pane {
    * @param bottom the lowest visible message; it may have changed or disappeared since
    * @param hidden how many of its lines are below the window
    */
-  record ScrollPosition(Entry bottom, int hidden) {}
+  record ScrollPosition(ChatMessage bottom, int hidden) {}
 }

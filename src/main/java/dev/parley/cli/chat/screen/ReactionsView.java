@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.conversation.Reactions;
 import java.util.ArrayList;
 import java.util.List;

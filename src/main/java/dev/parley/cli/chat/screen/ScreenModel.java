@@ -1,31 +1,22 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.base.BoundedMap;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Recipient;
+import dev.parley.cli.chat.interactive.InteractiveModel;
+import dev.parley.cli.chat.text.FetchText;
 import dev.parley.client.chat.BackgroundFetch;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatList;
-import dev.parley.client.chat.ChatModel;
-import dev.parley.client.chat.Entry;
-import dev.parley.client.chat.Names;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.KeyStatus;
-import dev.parley.client.network.NewKey;
-import dev.parley.protocol.Address;
-import dev.parley.protocol.Role;
+import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
-/**
- * What the screen shows: a {@link ChatModel}, and the state of the screen around it. For use by one
- * thread.
- */
-final class ScreenModel implements ChatModel.Listener {
+/** The state of the screen around the conversations. For use by one thread. */
+final class ScreenModel extends InteractiveModel {
 
   /** The purpose of the input line. */
   enum Mode {
@@ -34,16 +25,25 @@ final class ScreenModel implements ChatModel.Listener {
     SEARCH
   }
 
-  private static final int MAX_TOLD = 256;
+  private static final List<String> KEYS =
+      """
+      Alt+A               next conversation with unread messages
+      Alt+1 … Alt+9       a conversation by its number; Alt+↑ Alt+↓ the one above, below
+      Ctrl+K              go to a conversation or a person by name
+      Ctrl+F              search; from:NAME, from:me, in:NAME and in:here narrow it
+      Ctrl+P              choose a message: react, reply, edit, delete, forward, go to its quote
+      PgUp PgDn           read back and forth
+      Tab                 complete a name, an @mention, a :reaction: or a command
+      Alt+Enter           begin a new line in the message
+      ↑                   bring back what you sent last
+      Ctrl+L              draw the screen again
+      Ctrl+C              clear the line; on an empty one, leave
 
-  final ChatModel core;
+      """
+          .lines()
+          .toList();
 
   final BackgroundFetch fetch;
-  final Address self;
-  final Names names;
-
-  final ChatList chats;
-  final Colleagues colleagues;
 
   /** The input line for searches and jumps, also used while no conversation is open. */
   final InputLine question = new InputLine();
@@ -63,20 +63,14 @@ final class ScreenModel implements ChatModel.Listener {
   String notice = "";
 
   private final Map<Chat, Pane> panes = new WeakHashMap<>();
-  private final Map<String, Boolean> told = new BoundedMap<>(MAX_TOLD);
   private final Runnable bell;
 
   /**
    * @param marksRead whether to publish the user's read positions
    */
   ScreenModel(ChatClient client, Executor thread, boolean marksRead, Runnable bell) {
-    this.core = new ChatModel(client, thread, this, marksRead);
+    super(client, thread, marksRead);
     this.fetch = new BackgroundFetch(core, period -> notice = FetchText.missing(period));
-    this.self = client.address();
-    this.chats = core.chats();
-    this.names = core.names();
-    this.colleagues = new Colleagues(this, client.encrypted().plain());
-
     this.bell = bell;
   }
 
@@ -103,50 +97,79 @@ final class ScreenModel implements ChatModel.Listener {
     return chats.isMuted(chat);
   }
 
-  /** Finds the formatting and the mentions in a text, and shows a notice for a wrong mention. */
-  Markup markup(Chat chat, String text) {
-    TypedText typed = TypedText.of(text, self, mentionable(chat), names::withoutNickname);
-    notice = String.join(" ", typed.warnings());
-    return typed.markup();
+  @Override
+  protected void tell(String text) {
+    notice = text;
   }
 
-  Map<Address, Role> mentionable(Chat chat) {
-    return chat.recipient() instanceof Recipient.Peer peer
-        ? Map.of(peer.address(), Role.MEMBER)
-        : chat.members();
+  @Override
+  protected void show(List<String> lines) {
+    page = lines;
   }
 
-  /** Opens a conversation at its end. */
-  void open(Chat chat) {
+  @Override
+  protected List<String> help() {
+    return Stream.concat(KEYS.stream(), super.help().stream()).toList();
+  }
+
+  @Override
+  protected void offer(Chat chat, ChatMessage message, String command) {
+    pane(chat).prepare(message, command);
+  }
+
+  @Override
+  protected Optional<Hash> chosen(Chat chat) {
+    return Optional.ofNullable(pane(chat).chosen);
+  }
+
+  /** The user confirms by running the command that this method has offered. */
+  @Override
+  protected boolean confirmDelete(Chat chat, ChatMessage message) {
+    if (pane(chat).chosen != null && !pane(chat).isChoosing) {
+      return true;
+    }
+    offer(chat, message, "/delete");
+    notice = "Delete this message for everybody? Enter deletes it, Esc keeps it.";
+    return false;
+  }
+
+  @Override
+  protected void accepted(Chat chat) {
+    // A command that waits for a confirmation has filled the line again.
+    if (pane(chat).input.isEmpty()) {
+      pane(chat).release();
+    }
+  }
+
+  @Override
+  protected void rejected(String line, String reason) {
+    notice = reason;
+    input().replace(line);
+  }
+
+  @Override
+  public void open(Chat chat) {
     open(chat, null);
   }
 
   /** Opens a conversation at a message, and loads earlier pages until that is found. */
-  void open(Chat chat, Entry message) {
+  void open(Chat chat, ChatMessage message) {
     pane(chat).place = null;
     pane(chat).wanted = message;
     core.open(chat);
     loaded(chat);
   }
 
-  /** Sends a message, and scrolls to it; false if too many are waiting. */
-  boolean send(Chat chat, Outgoing message) {
+  /** Also scrolls to the message. */
+  @Override
+  public boolean send(Chat chat, Outgoing message) {
     pane(chat).place = null;
     return core.send(chat, message);
   }
 
   @Override
   public void loaded(Chat chat) {
-    if (chat == chats.open() && core.connection() != ChatModel.Connection.OFFLINE) {
-      core.use(
-          NewKeyCommands.offered(core.client(), chat.recipient()),
-          offers -> tell(chat, offers),
-          failure -> {});
-      core.use(
-          NewKeyCommands.newSecrets(core.client(), chat.recipient()),
-          this::tellOnce,
-          failure -> {});
-    }
+    super.loaded(chat);
     Pane pane = pane(chat);
     if (pane.wanted == null || !chat.isLoaded()) {
       return;
@@ -155,7 +178,7 @@ final class ScreenModel implements ChatModel.Listener {
       core.loadEarlier(chat);
       return;
     }
-    Entry found = chat.entries().ceiling(pane.wanted);
+    ChatMessage found = chat.entries().ceiling(pane.wanted);
     pane.place = found == null ? null : new Pane.ScrollPosition(found, 0);
     pane.wanted = null;
   }
@@ -184,58 +207,16 @@ final class ScreenModel implements ChatModel.Listener {
     }
   }
 
-  private void tellOnce(List<String> lines) {
-    lines.stream()
-        .filter(line -> told.put(line, true) == null)
-        .findFirst()
-        .ifPresent(line -> notice = line);
-  }
-
-  private void tell(Chat chat, List<NewKey> offers) {
-    if (!offers.isEmpty() && chat == chats.open()) {
-      NewKey first = offers.get(0);
-      String voucher = first.confirmedBy() == null ? "No admin has" : names.of(first.confirmedBy());
-      notice =
-          names.of(first.old()) + " has a new key. " + voucher + " confirmed this. See /newkey";
-    }
-  }
-
   @Override
   public void connected() {
     notice = "";
     fetch.connected();
-    newDevice();
-  }
-
-  @Override
-  public void newDevice() {
-    DeviceLines.notice(chats.settings(), "/devices").ifPresent(text -> notice = text);
-  }
-
-  @Override
-  public void keysChecked(KeyStatus status) {
-    String advice = Notices.of(status);
-    notice = advice.isEmpty() ? notice : advice;
+    super.connected();
   }
 
   @Override
   public void removed(Chat open) {
     notice = "You are no longer in this group.";
-  }
-
-  @Override
-  public void rejectedEvent(String reason) {
-    notice = "The node sent something with a wrong signature: " + reason;
-  }
-
-  @Override
-  public void rejectedMessages(int count) {
-    notice = count + " messages are not shown: their signature or author is wrong.";
-  }
-
-  @Override
-  public void excluded(List<Address> members) {
-    notice = members.size() + " in this group have no key and can't read it yet.";
   }
 
   /** Puts a refused message back into the input line, so that the user can edit it. */
@@ -244,25 +225,6 @@ final class ScreenModel implements ChatModel.Listener {
     if (pane(chat).input.isEmpty() && !message.forwarded()) {
       pane(chat).input.replace(message.text());
     }
-    notice = "Not sent. " + Notices.of(failure);
-  }
-
-  @Override
-  public void waitsForKey(Chat dialog) {
-    if (dialog == chats.open()) {
-      notice =
-          names.of(dialog)
-              + " has no key, so your message waits. /cancel drops it; /unencrypted TEXT sends plain text.";
-    }
-  }
-
-  @Override
-  public void refusedChange(Chat chat, Content change, Throwable failure) {
-    notice = "Nothing was changed. " + Notices.of(failure);
-  }
-
-  @Override
-  public void failed(Throwable failure) {
-    notice = Notices.of(failure);
+    super.refused(chat, message, failure);
   }
 }

@@ -1,12 +1,14 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
+import dev.parley.cli.chat.text.FetchText;
+import dev.parley.cli.chat.text.Notices;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Names;
 import dev.parley.client.conversation.ChatTimer;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.FetchProgress;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.time.ZoneId;
@@ -210,14 +212,7 @@ final class ScreenView {
 
   private AttributedString status() {
     int unread = model.chats.sorted().stream().mapToInt(chat -> chat.unread()).sum();
-    int nodes = model.core.nodes();
-    String text =
-        switch (model.core.connection()) {
-          case CONNECTING -> "Connecting…";
-          case LIVE -> nodes == 1 ? "Connected." : "Connected, " + nodes + " nodes.";
-          case OFFLINE -> "Offline. You can read and write; it is sent later.";
-          case NOT_INVITED -> Notices.NOT_INVITED;
-        };
+    String text = model.describeConnection();
     if (unread > 0) {
       text += " " + unread + " unread.";
     }

@@ -3,7 +3,7 @@ package dev.parley.cli.chat.screen;
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ public record SearchQuery(String words, Address author, Recipient chat) {
     return chat.recipient() instanceof Recipient.Peer peer
         ? Stream.of(peer.address())
         : Stream.concat(
-            chat.members().keySet().stream(), chat.entries().stream().map(Entry::author));
+            chat.members().keySet().stream(), chat.entries().stream().map(ChatMessage::author));
   }
 
   private static Recipient chat(String name, ScreenModel model) {

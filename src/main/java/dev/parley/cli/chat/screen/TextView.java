@@ -1,7 +1,8 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.cli.chat.text.ContentText;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Markdown.Block;
 import dev.parley.client.conversation.Markdown.Kind;
@@ -60,11 +61,8 @@ final class TextView {
   }
 
   /** Adds words that are not the author's, such as "(edited)". No text can have their style. */
-  TextView note(String words) {
-    if (!words.isEmpty()) {
-      addWords(words, QUIET);
-    }
-    return this;
+  void note(String words) {
+    addWords(words, QUIET);
   }
 
   private void addWords(String words, AttributedStyle style) {

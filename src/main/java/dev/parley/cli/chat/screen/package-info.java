@@ -1,2 +1,2 @@
-/** The full-screen chat: a model that events change, views that draw it, and a terminal. */
+/** The full-screen chat: the state of the screen, views that draw it, and a terminal. */
 package dev.parley.cli.chat.screen;

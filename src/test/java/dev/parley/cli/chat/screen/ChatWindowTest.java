@@ -3,28 +3,28 @@ package dev.parley.cli.chat.screen;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Content;
-import dev.parley.client.Draft;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -70,9 +70,7 @@ class ChatWindowTest {
   }
 
   private ChatClient client(SigningKey user) {
-    ChatStorage storage =
-        ChatStorage.inMemory()
-            .withHistory(LocalHistory.in(data.resolve(user.address().toString()), user));
+    ChatStorage storage = ChatStorage.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     ChatClient client = ChatClient.create(vertx, ClientOptions.of(node.url(), user), storage);
     await(client.encrypted().keys().status());

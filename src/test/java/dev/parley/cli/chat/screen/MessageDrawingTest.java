@@ -3,13 +3,14 @@ package dev.parley.cli.chat.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.VisibleCharacters;
-import dev.parley.client.Content;
-import dev.parley.client.Markup;
-import dev.parley.client.Mention;
+import dev.parley.cli.chat.interactive.MessageCommands;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Staged;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ class MessageDrawingTest {
     stage.open(chat);
   }
 
-  private Entry writes(String text, Mention... mentions) {
+  private ChatMessage writes(String text, Mention... mentions) {
     Markup markup = new Markup(true, List.of(mentions));
     return stage.add(chat, ada, null, Content.Text.of(text).withMarkup(markup));
   }
@@ -59,14 +60,14 @@ class MessageDrawingTest {
     Markup markup = new Markup(false, List.of(new Mention(0, 6, ada)));
     stage.add(chat, drawn.model.self, null, Content.Text.of("@fraud hi").withMarkup(markup));
 
-    new MessageCommands(drawn.model).edit(chat, "");
+    new MessageCommands(drawn.model).edit("");
 
     assertThat(drawn.model.pane(chat).input.text()).isEqualTo("/edit @Ada hi");
   }
 
   @Test
   void edits_and_reactions_are_shown() {
-    Entry entry = writes("fife");
+    ChatMessage entry = writes("fife");
     stage.changes(chat, ada, new Content.Edit(entry.id(), "five", Markup.NONE));
     stage.changes(chat, ada, new Content.Reaction(entry.id(), "🎉"));
     stage.changes(chat, drawn.model.self, new Content.Reaction(entry.id(), "👍🏽"));
@@ -78,7 +79,7 @@ class MessageDrawingTest {
   @Test
   void a_deleted_text_leaves_the_screen_also_at_the_scroll_position() {
     drawn.writesLines(chat, 30);
-    Entry secret = writes("a\nlong\nsecret");
+    ChatMessage secret = writes("a\nlong\nsecret");
     drawn.writesLines(chat, 30);
     drawn.model.pane(chat).place = new Pane.ScrollPosition(secret, 1);
 
@@ -115,7 +116,7 @@ class MessageDrawingTest {
   void hostile_markup_and_emoji_stay_inside_the_layout(int width) {
     String hostile = "\u001b[2J\u009b31m\r\u202e日本語".repeat(5);
     stage.name(ada, hostile);
-    Entry entry =
+    ChatMessage entry =
         writes(
             "@a **%1$s**\n> %1$s\n999999999. %1$s\n```%1$s\n%1$s\n```".formatted(hostile),
             new Mention(0, 2, ada));

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Names;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.Staged;
@@ -34,7 +34,7 @@ class ScreenAttackTest {
     stage.open(chat);
     drawn.model.notice = HOSTILE;
     stage.writes(chat, HOSTILE.repeat(20) + "\n" + HOSTILE);
-    Entry own = stage.answers(chat, "👨‍👩‍👧‍👦❤️👍🏽".repeat(30) + "日本語".repeat(50));
+    ChatMessage own = stage.answers(chat, "👨‍👩‍👧‍👦❤️👍🏽".repeat(30) + "日本語".repeat(50));
     stage.replies(chat, new Quote(own.id(), own.author(), HOSTILE.repeat(3)), "so?");
     drawn.model.pane(chat).input.insert(HOSTILE.repeat(5));
 

@@ -3,11 +3,12 @@ package dev.parley.cli.chat.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatModel.Connection;
-import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.Staged;
-import dev.parley.client.history.FetchProgress;
+import dev.parley.client.store.FetchProgress;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,7 @@ class ScreenViewTest {
     Chat ada = stage.person("Ada");
     stage.open(ada);
     stage.answers(ada, "first");
-    Entry last = stage.answers(ada, "second");
+    ChatMessage last = stage.answers(ada, "second");
 
     assertThat(drawn.lines(80, 12)).filteredOn(line -> line.endsWith("Sent")).hasSize(1);
     stage.otherNodes(last.time().toEpochMilli() + 1, last.time().toEpochMilli() - 1);
@@ -64,7 +65,7 @@ class ScreenViewTest {
   void a_divider_marks_the_first_unread_message() {
     Chat ada = stage.person("Ada");
     stage.open(ada);
-    Entry read = stage.writes(ada, "old");
+    ChatMessage read = stage.writes(ada, "old");
     stage.writes(ada, "fresh");
     stage.firstNew(ada, read);
 
@@ -99,10 +100,10 @@ class ScreenViewTest {
   void a_reply_has_its_quote_in_the_line_above() {
     Chat ada = stage.person("Ada");
     stage.open(ada);
-    Entry question = stage.answers(ada, "tea?");
+    ChatMessage question = stage.answers(ada, "tea?");
 
     stage.replies(ada, new Quote(question.id(), question.author(), "tea?"), "yes");
-    stage.replies(ada, new Quote(question.id(), null, ""), "no");
+    stage.replies(ada, new Quote(Hash.of(new byte[Hash.LENGTH]), null, ""), "no");
 
     assertThat(drawn.lines(59, 12))
         .containsSequence(

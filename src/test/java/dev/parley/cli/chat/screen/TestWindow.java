@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.cli.shell.LineConsole;
 import dev.parley.client.chat.ChatClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -75,6 +76,6 @@ final class TestWindow {
 
   void close() throws Exception {
     type("\u0003\u0003");
-    assertThat(await(exitCode)).isEqualTo(KeyActions.INTERRUPTED);
+    assertThat(await(exitCode)).isEqualTo(LineConsole.INTERRUPTED);
   }
 }

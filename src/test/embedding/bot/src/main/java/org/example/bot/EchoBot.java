@@ -1,7 +1,7 @@
 package org.example.bot;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.rxjava3.ChatClient;
 import io.reactivex.rxjava3.core.Completable;
@@ -33,10 +33,8 @@ public final class EchoBot {
                         .ignoreElement()
                         .doOnError(Throwable::printStackTrace)
                         .onErrorComplete());
-    return chat.encrypted()
-        .keys()
-        .publish()
-        .doOnSuccess(keys -> System.out.println("Write to the bot " + chat.address()))
-        .flatMapCompletable(keys -> answers);
+    return chat.publishKey()
+        .doOnComplete(() -> System.out.println("Write to the bot " + chat.address()))
+        .andThen(answers);
   }
 }

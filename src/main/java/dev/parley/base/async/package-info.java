@@ -1,0 +1,2 @@
+/** Loops whose steps return futures of Vert.x. */
+package dev.parley.base.async;

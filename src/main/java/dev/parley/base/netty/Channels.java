@@ -1,0 +1,97 @@
+package dev.parley.base.netty;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.WebSocketBase;
+import io.vertx.core.internal.PromiseInternal;
+import io.vertx.core.internal.http.WebSocketInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.nio.channels.ClosedChannelException;
+
+/** The Netty channels of the connections of Vert.x. */
+public final class Channels {
+
+  /** The name of the last handler of a pipeline, which passes messages to Vert.x. */
+  private static final String VERTX_HANDLER = "handler";
+
+  private Channels() {}
+
+  public static Channel of(HttpConnection connection) {
+    return ((ConnectionBase) connection).channel();
+  }
+
+  public static Channel of(WebSocketBase socket) {
+    return ((WebSocketInternal) socket).channelHandlerContext().channel();
+  }
+
+  /** Adds a handler that gets decoded messages just before Vert.x does. */
+  public static void addBeforeVertx(ChannelPipeline pipeline, ChannelHandler handler) {
+    pipeline.addBefore(VERTX_HANDLER, null, handler);
+  }
+
+  /**
+   * Takes the channel of an HTTP/1 connection away from Vert.x, which sees a closed connection from
+   * then on. The channel stops reading, loses all handlers above TLS, and leaves its event loop:
+   * register it with another one. The server still closes the channel when it stops.
+   *
+   * @return completes on the old event loop; fails if the connection has closed
+   */
+  public static Future<Channel> detach(HttpConnection connection) {
+    Channel channel = of(connection);
+    Promise<Channel> detached = Promise.promise();
+    channel.config().setAutoRead(false);
+    // In a later turn, because the HTTP decoder is still at work.
+    channel
+        .eventLoop()
+        .execute(
+            () -> {
+              if (!channel.isActive()) {
+                detached.fail(new ClosedChannelException());
+                return;
+              }
+              removeHttp(channel.pipeline());
+              channel.config().setAutoRead(false);
+              channel.deregister().addListener(done -> detached.complete(channel, done.cause()));
+            });
+    return detached.future();
+  }
+
+  private static void removeHttp(ChannelPipeline pipeline) {
+    ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+    (tls == null ? pipeline : tls).fireChannelInactive();
+    while (pipeline.lastContext() != tls) {
+      pipeline.removeLast();
+    }
+  }
+
+  /** Closes a connection at once. {@link HttpConnection#close} waits until all is sent. */
+  public static void abort(HttpConnection connection) {
+    ((ConnectionBase) connection).channelHandlerContext().close();
+  }
+
+  /** Closes a WebSocket at once, without the closing handshake. */
+  public static void abort(WebSocketBase socket) {
+    ((WebSocketInternal) socket).channelHandlerContext().close();
+  }
+
+  /** Closes a socket at once. {@link NetSocket#close} waits until all is sent. */
+  public static void abort(NetSocket socket) {
+    ((NetSocketInternal) socket).channelHandlerContext().close();
+  }
+
+  /** Converts a future of Netty to one whose handlers run on the context of the connection. */
+  public static Future<Void> onContext(HttpConnection connection, ChannelFuture future) {
+    PromiseInternal<Void> promise = ((ConnectionBase) connection).context().promise();
+    future.addListener(promise);
+    return promise.future();
+  }
+}

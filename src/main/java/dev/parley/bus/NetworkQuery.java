@@ -1,4 +1,0 @@
-package dev.parley.bus;
-
-/** Asks for the {@link NetworkState}. */
-public record NetworkQuery() {}

@@ -1,2 +1,0 @@
-/** The messages that ask for a second node's confirmation of records. */
-package dev.parley.bus.confirm;

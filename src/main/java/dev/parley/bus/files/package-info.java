@@ -1,2 +1,0 @@
-/** The messages about the bytes of files, and the client that sends them. */
-package dev.parley.bus.files;

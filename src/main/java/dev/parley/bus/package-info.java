@@ -1,2 +1,0 @@
-/** The event bus of a node: addresses, immutable messages, codecs, and clients. */
-package dev.parley.bus;

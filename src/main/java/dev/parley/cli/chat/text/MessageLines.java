@@ -1,0 +1,100 @@
+package dev.parley.cli.chat.text;
+
+import dev.parley.cli.shell.Printable;
+import dev.parley.cli.shell.TimeText;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ReadReceipt;
+import dev.parley.client.content.Content;
+import dev.parley.protocol.Address;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Messages as escaped lines, for the line mode and {@code chat read}.
+ *
+ * @param form for the time of a message
+ * @param name names a user
+ * @param save what follows the name of a file: how to save it
+ */
+public record MessageLines(
+    Address self,
+    DateTimeFormatter form,
+    Function<Address, String> name,
+    Function<ChatMessage, String> save) {
+
+  /**
+   * The lines of several messages. One below the user's last message says that it was read.
+   *
+   * @param hasEarlier whether the chat has messages before these
+   */
+  public List<String> page(
+      List<ChatMessage> oldestFirst,
+      boolean hasEarlier,
+      Function<ChatMessage, String> prefix,
+      Function<ChatMessage, Optional<ReadReceipt>> receipt) {
+    int lastOwn = oldestFirst.stream().map(ChatMessage::author).toList().lastIndexOf(self);
+    List<String> lines = new ArrayList<>();
+    int locked = 0;
+    for (int i = 0; i < oldestFirst.size(); i++) {
+      ChatMessage entry = oldestFirst.get(i);
+      if (entry.isUndecrypted()) {
+        locked++;
+        if (i + 1 == oldestFirst.size() || !oldestFirst.get(i + 1).isUndecrypted()) {
+          lines.add("-- " + ContentText.undecrypted(entry, locked, hasEarlier && locked == i + 1));
+          locked = 0;
+        }
+        continue;
+      }
+      lines.addAll(of(prefix.apply(entry), entry));
+      if (i == lastOwn) {
+        receipt.apply(entry).ifPresent(read -> lines.add(ContentText.of(read, this::time)));
+      }
+    }
+    return lines;
+  }
+
+  /** A quote, a gap and reactions have lines of their own, which a text cannot imitate. */
+  public List<String> of(String prefix, ChatMessage entry) {
+    List<String> lines = new ArrayList<>();
+    if (entry.missingBefore()) {
+      lines.add("-- " + ContentText.MISSING);
+    }
+    if (entry.quote() != null && entry.deletedBy() == null) {
+      lines.add("In reply to " + ContentText.of(entry.quote(), name));
+    }
+    lines.add(prefix + time(entry.time()) + ' ' + name.apply(entry.author()) + "> " + text(entry));
+    if (!entry.reactions().counts().isEmpty()) {
+      lines.add(
+          entry.reactions().counts().stream()
+              .map(ContentText::of)
+              .collect(Collectors.joining("  ", "Reactions: ", "")));
+    }
+    return lines.stream().map(Printable::of).toList();
+  }
+
+  private String text(ChatMessage entry) {
+    if (entry.deletedBy() != null) {
+      return ContentText.deleted(entry.author(), entry.deletedBy(), name);
+    }
+    List<String> parts = new ArrayList<>();
+    if (entry.content() instanceof Content.Text text) {
+      Content named = Content.Text.of(ContentText.withNames(text, name)).withFiles(text.files());
+      parts.add(ContentText.of(named, save.apply(entry)));
+      parts.add(text.forwarded() ? "(forwarded)" : "");
+    } else {
+      parts.add(ContentText.of(entry.content(), ""));
+    }
+    parts.addAll(ContentText.notes(entry, TimeText::date));
+    parts.removeIf(String::isEmpty);
+    return String.join(" ", parts);
+  }
+
+  private String time(Instant time) {
+    return TimeText.of(form, time);
+  }
+}

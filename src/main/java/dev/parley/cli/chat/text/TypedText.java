@@ -1,0 +1,125 @@
+package dev.parley.cli.chat.text;
+
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
+import dev.parley.client.conversation.Markdown;
+import dev.parley.client.conversation.Markdown.Block;
+import dev.parley.client.conversation.Markdown.Kind;
+import dev.parley.client.conversation.Markdown.Run;
+import dev.parley.client.conversation.Markdown.Style;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The Markdown and the mentions in a text that the user has typed.
+ *
+ * @param warnings one for each word that looks like a mention and is sent as ordinary text
+ */
+public record TypedText(Markup markup, List<String> warnings) {
+
+  public static final String ALL = "all";
+
+  /** A way to write a user after the at sign. */
+  private record Label(String text, Address user) {}
+
+  /**
+   * Finds {@code @name}, {@code @address} and {@code @all}, except in code. Of two names that both
+   * fit, the longer one counts.
+   *
+   * @param members those who can be mentioned: the members of a group, or the peer of a dialog
+   * @param name the name of a member, or null
+   */
+  public static TypedText of(
+      String text, Address self, Map<Address, Role> members, Function<Address, String> name) {
+    List<Label> labels = mayMention(text) ? labels(self, members, name) : List.of();
+    List<Mention> mentions = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    int at = text.indexOf('@');
+    while (at >= 0 && mentions.size() < Markup.MAX_MENTIONS) {
+      List<Label> found = isWordAt(text, at - 1) ? List.of() : longest(text, at + 1, labels);
+      int end = at + 1 + (found.isEmpty() ? 0 : found.get(0).text().length());
+      if (found.size() > 1) {
+        warnings.add(
+            "%s is not a mention: %d members have this name. Write @ and the address."
+                .formatted(text.substring(at, end), found.size()));
+      } else if (found.size() == 1) {
+        Mention mention = new Mention(at, end, found.get(0).user());
+        if (mention.isAll() && members.get(self) != Role.ADMIN) {
+          warnings.add("@all is not a mention: only admins can mention everybody.");
+        } else {
+          mentions.add(mention);
+        }
+      }
+      at = text.indexOf('@', end);
+    }
+    boolean isMarkdown = Markdown.isUsedIn(text);
+    return new TypedText(
+        new Markup(isMarkdown, isMarkdown ? outsideCode(text, mentions) : mentions),
+        warnings.stream().distinct().toList());
+  }
+
+  /** Whether the members of the chat are needed for a text. */
+  public static boolean mayMention(String text) {
+    return text.indexOf('@') >= 0;
+  }
+
+  private static List<Label> labels(
+      Address self, Map<Address, Role> members, Function<Address, String> name) {
+    List<Label> labels = new ArrayList<>();
+    if (members.containsValue(Role.ADMIN)) {
+      labels.add(new Label(ALL, Mention.ALL));
+    }
+    for (Address member : members.keySet()) {
+      labels.add(new Label(member.toString(), member));
+      String own = member.equals(self) ? null : name.apply(member);
+      if (own != null && !own.isBlank() && !isReserved(own)) {
+        labels.add(new Label(own, member));
+      }
+    }
+    return labels;
+  }
+
+  /** What to type after the at sign to mention a user with this name. */
+  public static String label(Address user, String name) {
+    return isReserved(name) ? user.toString() : name;
+  }
+
+  /** Whether a name would catch the mentions of everybody, or those of an address. */
+  private static boolean isReserved(String name) {
+    return name.matches("(?is)all(\\W.*)?|0x\\p{XDigit}{40}.*");
+  }
+
+  /** The longest labels that are a whole word at an index. */
+  private static List<Label> longest(String text, int from, List<Label> labels) {
+    List<Label> found =
+        labels.stream()
+            .filter(one -> text.regionMatches(true, from, one.text(), 0, one.text().length()))
+            .filter(one -> !isWordAt(text, from + one.text().length()))
+            .toList();
+    int length = found.stream().mapToInt(one -> one.text().length()).max().orElse(0);
+    return found.stream().filter(one -> one.text().length() == length).toList();
+  }
+
+  private static boolean isWordAt(String text, int index) {
+    return index >= 0
+        && index < text.length()
+        && Character.isLetterOrDigit(text.codePointAt(index));
+  }
+
+  private static List<Mention> outsideCode(String text, List<Mention> mentions) {
+    List<Mention> outside = new ArrayList<>();
+    for (Block block : Markdown.parse(text, mentions)) {
+      for (Run run : block.runs()) {
+        boolean isCode = block.kind() == Kind.CODE || run.styles().contains(Style.CODE);
+        if (run.mention() != null && !isCode) {
+          outside.add(run.mention());
+        }
+      }
+    }
+    return outside;
+  }
+}

@@ -1,0 +1,2 @@
+/** The command {@code parley demos}. */
+package dev.parley.cli.demos;

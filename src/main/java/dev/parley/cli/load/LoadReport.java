@@ -1,0 +1,128 @@
+package dev.parley.cli.load;
+
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What a run measured.
+ *
+ * @param seconds that the measured window took
+ * @param perSecond successful answers a second
+ * @param statuses how many requests got which HTTP status
+ * @param unanswered requests that got no answer, or were due and never sent
+ * @param meanBodyBytes of an answer
+ * @param latency of successful answers, from the moment each request was due
+ * @param nodeMicros CPU time of the node per request, where its process can be seen
+ * @param ownMicros CPU time of the load generator per request
+ * @param residentKib memory of the node at the end
+ * @param peakKib peak memory of the node
+ * @param early whether the prepared requests ran out before the time was up
+ */
+public record LoadReport(
+    double seconds,
+    double perSecond,
+    SortedMap<Integer, Long> statuses,
+    long unanswered,
+    long meanBodyBytes,
+    Latency latency,
+    Optional<Double> nodeMicros,
+    Optional<Double> ownMicros,
+    Optional<Long> residentKib,
+    Optional<Long> peakKib,
+    boolean early) {
+
+  /** The environment in which a node has no rate limits. */
+  public static final List<String> LIMITS_OFF =
+      List.of(
+          "PARLEY_HTTP_LIMITS_ADDRESS_RATE=0",
+          "PARLEY_HTTP_LIMITS_IP_RATE=0",
+          "PARLEY_HTTP_LIMITS_IP_MB_PER_DAY=0");
+
+  /** What to do about status 429. */
+  public static final String RATE_LIMITED =
+      "The node's rate limits were hit: raise http.limits.address_rate, ip_rate and ip_mb_per_day, or"
+          + " start it with "
+          + String.join(" ", LIMITS_OFF);
+
+  private static final int TOO_MANY_REQUESTS = 429;
+
+  private static final double MIB = 1_024;
+
+  /** Latencies in microseconds, by percentile. */
+  public record Latency(long p50, long p90, long p99, long p999, long max) {
+
+    public void print(PrintWriter out) {
+      out.printf(
+          "latency ms   p50 %.2f  p90 %.2f  p99 %.2f  p99.9 %.2f  max %.2f%n",
+          p50 / 1e3, p90 / 1e3, p99 / 1e3, p999 / 1e3, max / 1e3);
+    }
+  }
+
+  public static LoadReport of(
+      LatencyRecorder recorder, double seconds, CpuWindow node, CpuWindow self, boolean early) {
+    Latency latency =
+        new Latency(
+            recorder.percentile(50),
+            recorder.percentile(90),
+            recorder.percentile(99),
+            recorder.percentile(99.9),
+            recorder.max());
+    return new LoadReport(
+        seconds,
+        recorder.successes() / seconds,
+        recorder.statuses(),
+        recorder.unansweredCount(),
+        recorder.meanBodyBytes(),
+        latency,
+        node.microsPerRequest(),
+        self.microsPerRequest(),
+        node.usage().flatMap(ProcessUsage::residentKib),
+        node.usage().flatMap(ProcessUsage::peakKib),
+        early);
+  }
+
+  /**
+   * Prints what the processes used.
+   *
+   * @param unit what CPU time is divided by: a request or a message
+   */
+  public void printUsage(PrintWriter out, String unit) {
+    out.println("node CPU     " + micros(nodeMicros) + " a " + unit);
+    out.println("own CPU      " + micros(ownMicros) + " a " + unit);
+    out.println(
+        "node memory  " + mebibytes(residentKib) + " resident, " + mebibytes(peakKib) + " at most");
+  }
+
+  public static String mebibytes(Optional<Long> kib) {
+    return kib.map(value -> String.format("%.0f MiB", value / MIB)).orElse("unknown");
+  }
+
+  private static String micros(Optional<Double> micros) {
+    return micros.map(value -> String.format("%.0f µs", value)).orElse("unknown");
+  }
+
+  /** Adds time, latency and usage to a report for scripts. */
+  public void addTo(JsonObject json, String unit) {
+    json.put("seconds", seconds)
+        .put(
+            "latency_us",
+            new JsonObject()
+                .put("p50", latency.p50())
+                .put("p90", latency.p90())
+                .put("p99", latency.p99())
+                .put("p999", latency.p999())
+                .put("max", latency.max()));
+    nodeMicros.ifPresent(value -> json.put("node_cpu_us_per_" + unit, value));
+    ownMicros.ifPresent(value -> json.put("own_cpu_us_per_" + unit, value));
+    residentKib.ifPresent(value -> json.put("node_rss_kib", value));
+    peakKib.ifPresent(value -> json.put("node_peak_rss_kib", value));
+  }
+
+  /** Whether the run hit the node's rate limits. */
+  public boolean rateLimited() {
+    return statuses.containsKey(TOO_MANY_REQUESTS);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.parley.cli.load;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Reads just enough of HTTP/1.1 answers: the status and where each ends. Bodies are counted,
+ * decompressed if necessary, and dropped.
+ */
+final class ResponseParser {
+
+  /** Receives each parsed response. */
+  interface Sink {
+    void answered(int status, long bodyBytes);
+  }
+
+  /** The peer does not speak the HTTP that is expected here. */
+  static final class NotHttp extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NotHttp(String message) {
+      super(message);
+    }
+  }
+
+  private static final int MAX_HEAD = 16 * 1024;
+  private static final String LENGTH = "\r\ncontent-length:";
+  private static final String GZIP = "\r\ncontent-encoding: gzip\r\n";
+  private static final int MAX_GZIP_BYTES = 8 << 20;
+
+  private final byte[] head = new byte[MAX_HEAD];
+  private int headLength;
+  private int status;
+  private long bodyLength;
+  private long bodyLeft = -1;
+
+  /** The body so far, null if it is not compressed. */
+  private ByteBuffer gzipped;
+
+  /** Consumes all of {@code in} and reports each answer that ends in it. */
+  void feed(ByteBuffer in, Sink sink) {
+    while (in.hasRemaining()) {
+      if (bodyLeft < 0 && !readHead(in)) {
+        return;
+      }
+      int skipped = (int) Math.min(bodyLeft, in.remaining());
+      if (gzipped != null) {
+        gzipped.put(in.slice(in.position(), skipped));
+      }
+      in.position(in.position() + skipped);
+      bodyLeft -= skipped;
+      if (bodyLeft == 0) {
+        bodyLeft = -1;
+        if (gzipped != null) {
+          decompress(gzipped.array());
+        }
+        sink.answered(status, bodyLength);
+      }
+    }
+  }
+
+  /** Fails unless the body has the length and the checksum that it claims. */
+  private static void decompress(byte[] body) {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body), 8_192)) {
+      in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      throw new NotHttp("an answer is not valid gzip: " + e.getMessage());
+    }
+  }
+
+  private boolean readHead(ByteBuffer in) {
+    while (in.hasRemaining()) {
+      if (headLength == MAX_HEAD) {
+        throw new NotHttp("an answer's head is longer than " + MAX_HEAD + " bytes");
+      }
+      byte b = in.get();
+      head[headLength++] = b;
+      if (b == '\n' && endsHead()) {
+        parse(new String(head, 0, headLength, StandardCharsets.ISO_8859_1));
+        headLength = 0;
+        if (status >= 200) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean endsHead() {
+    return headLength >= 4
+        && head[headLength - 2] == '\r'
+        && head[headLength - 3] == '\n'
+        && head[headLength - 4] == '\r';
+  }
+
+  private void parse(String text) {
+    if (!text.startsWith("HTTP/1.1 ")) {
+      throw new NotHttp("the answer is not HTTP/1.1");
+    }
+    status = (int) number(text, "HTTP/1.1 ".length());
+    String lower = text.toLowerCase(Locale.ROOT);
+    int length = lower.indexOf(LENGTH);
+    boolean bodiless = status < 200 || status == 204 || status == 304;
+    if (length < 0 && !bodiless) {
+      throw new NotHttp("an answer does not say how long it is");
+    }
+    bodyLength = bodiless ? 0 : number(text, length + LENGTH.length());
+    bodyLeft = status < 200 ? -1 : bodyLength;
+    boolean compressed = !bodiless && lower.contains(GZIP);
+    if (compressed && bodyLength > MAX_GZIP_BYTES) {
+      throw new NotHttp("a compressed answer is longer than " + MAX_GZIP_BYTES + " bytes");
+    }
+    gzipped = compressed ? ByteBuffer.allocate((int) bodyLength) : null;
+  }
+
+  private static long number(String text, int from) {
+    int start = from;
+    while (text.charAt(start) == ' ') {
+      start++;
+    }
+    int end = start;
+    while (Character.isDigit(text.charAt(end))) {
+      end++;
+    }
+    if (end == start || end - start > 10) {
+      throw new NotHttp("an answer has an invalid number");
+    }
+    return Long.parseLong(text.substring(start, end));
+  }
+}

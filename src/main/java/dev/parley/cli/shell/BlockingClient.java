@@ -1,0 +1,161 @@
+package dev.parley.cli.shell;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.NodeList;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A client for commands, which wait for each answer. */
+public final class BlockingClient implements AutoCloseable {
+
+  /** Null if the client runs without an event loop. */
+  private final Vertx vertx;
+
+  private final ParleyClient client;
+  private final EncryptedClient encrypted;
+
+  /** Null for a command that does not chat. */
+  private final ChatClient chat;
+
+  /** Null if nothing is reported. */
+  private PrintWriter err;
+
+  private BlockingClient(Vertx vertx, ParleyClient client, ChatStorage storage) {
+    this.vertx = vertx;
+    this.chat = storage == null ? null : ChatClient.of(client, storage);
+    this.encrypted =
+        chat == null ? EncryptedClient.of(client, DeviceStore.inMemory()) : chat.encrypted();
+    this.client = encrypted.plain();
+  }
+
+  /** A client without a user, for requests without a signature. */
+  public static BlockingClient anonymous(URI node) {
+    return open(ClientOptions.of(node, SigningKey.random()), null);
+  }
+
+  public static BlockingClient open(ClientOptions options, ChatStorage storage) {
+    Vertx vertx = Await.vertx();
+    return new BlockingClient(vertx, ParleyClient.create(vertx, options), storage);
+  }
+
+  /** A client without an event loop, for a command that sends a few requests and exits. */
+  public static BlockingClient blocking(ClientOptions options, ChatStorage storage) {
+    return new BlockingClient(null, ParleyClient.blocking(options), storage);
+  }
+
+  /** The same for a command that does not chat, and so stores nothing and stays at its node. */
+  public static BlockingClient blocking(ClientOptions options) {
+    return blocking(options, null);
+  }
+
+  /**
+   * Prints a line at the end if the client had to go on at a node that it had learned, or has asked
+   * for keys.
+   */
+  public BlockingClient reportingTo(PrintWriter err) {
+    this.err = err;
+    return this;
+  }
+
+  public Vertx vertx() {
+    return vertx;
+  }
+
+  public ParleyClient client() {
+    return client;
+  }
+
+  /** Asks the node whether it serves only the members of a private network. */
+  public boolean isPrivate() {
+    return Access.PRIVATE.toString().equals(await(client.status()).getValue("access"));
+  }
+
+  /** The same client for chatting. */
+  public ChatClient chat() {
+    return chat;
+  }
+
+  /** The same client with encryption. */
+  public EncryptedClient encrypted() {
+    return encrypted;
+  }
+
+  /** The nicknames or names of the users who have one and are not blocked. Only for showing. */
+  public Map<Address, String> names(Collection<Address> users) {
+    if (chat == null) {
+      return await(encrypted.names(users));
+    }
+    Map<Address, String> names = new TreeMap<>(await(chat.names(users)));
+    Map<Address, String> nicknames = settings().nicknames();
+    if (!nicknames.isEmpty()) {
+      nicknames.keySet().retainAll(Set.copyOf(users));
+      nicknames.keySet().removeAll(await(chat.blocked()));
+      names.putAll(nicknames);
+    }
+    return names;
+  }
+
+  /** What the user's devices agree on, as far as this one knows. */
+  public SharedSettings settings() {
+    return await(chat.devices().settings());
+  }
+
+  /** Exchanges that with the other devices, if a node answers. */
+  public void sync() {
+    await(chat.devices().sync().otherwiseEmpty());
+  }
+
+  /** The same if something is unsent, or the last check was hours ago. */
+  public void syncIfDue() {
+    await(chat.devices().syncIfDue());
+  }
+
+  /** The events after a cursor, or from now on if it is null. */
+  public BlockingEvents events(String after) {
+    return new BlockingEvents(chat.events(after));
+  }
+
+  public <T> T await(Future<T> answer) {
+    return Await.await(answer);
+  }
+
+  @Override
+  public void close() {
+    if (err != null) {
+      for (Recipient waiting : await(encrypted().settleKeys())) {
+        err.println(
+            "Asked for missing keys in "
+                + waiting
+                + ". Read it again after another member has been online.");
+      }
+      err.flush();
+    }
+    NodeList nodes = client.requests().nodes();
+    if (err != null && nodes.isAtLearnedNode()) {
+      err.println(
+          nodes.given().get(0) + " does not answer. Using " + nodes.current() + " instead.");
+      err.flush();
+    }
+    await(chat == null ? client.close() : chat.close());
+    // Not chained to the line above: that future completes on an event loop that is closed here.
+    if (vertx != null) {
+      await(vertx.close());
+    }
+  }
+}

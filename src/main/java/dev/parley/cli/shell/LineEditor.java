@@ -1,0 +1,178 @@
+package dev.parley.cli.shell;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jline.keymap.KeyMap;
+import org.jline.reader.EndOfFileException;
+import org.jline.reader.LineReader;
+import org.jline.reader.LineReaderBuilder;
+import org.jline.reader.UserInterruptException;
+import org.jline.reader.Widget;
+import org.jline.reader.impl.LineReaderImpl;
+import org.jline.reader.impl.completer.StringsCompleter;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Size;
+import org.jline.terminal.TerminalBuilder;
+
+/** A terminal with an input line below the messages. Its history isn't stored, for privacy. */
+public final class LineEditor implements LineConsole {
+
+  private static final String PROMPT = "> ";
+  private static final long CLOSING_MILLIS = 1_000;
+
+  private final org.jline.terminal.Terminal terminal;
+  private final LineReaderImpl reader;
+  private volatile Thread thread;
+  private volatile boolean closed;
+
+  private LineEditor(org.jline.terminal.Terminal terminal, List<String> commands) {
+    this.terminal = terminal;
+    if (terminal.getWidth() == 0) {
+      // Without a known size, JLine would show only dots.
+      terminal.setSize(new Size(80, 24));
+    }
+    this.reader =
+        (LineReaderImpl)
+            LineReaderBuilder.builder()
+                .terminal(terminal)
+                .completer(new StringsCompleter(commands))
+                // Send what was typed: without expanding !history and \escapes.
+                .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+                .option(LineReader.Option.HISTORY_IGNORE_SPACE, false)
+                .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
+                .build();
+    Widget accept = reader.getBuiltinWidgets().get(LineReader.ACCEPT_LINE);
+    reader.getWidgets().put(LineReader.ACCEPT_LINE, () -> removeProgress(accept));
+    handleCtrlC();
+  }
+
+  /** Handles Ctrl-C as a key, since a signal would interrupt reading and lose the next input. */
+  private void handleCtrlC() {
+    Attributes attributes = terminal.getAttributes();
+    attributes.setControlChar(Attributes.ControlChar.VINTR, 0);
+    terminal.setAttributes(attributes);
+    Widget interrupt = this::interrupted;
+    reader.getKeyMaps().get(LineReader.MAIN).bind(interrupt, KeyMap.ctrl('C'));
+  }
+
+  private boolean interrupted() {
+    if (reader.getBuffer().length() == 0) {
+      eraseEmptyPrompt();
+      throw new UserInterruptException("");
+    }
+    return reader.getBuffer().clear();
+  }
+
+  /** Removes the empty prompt at the end. */
+  private void eraseEmptyPrompt() {
+    reader.option(LineReader.Option.ERASE_LINE_ON_FINISH, reader.getBuffer().length() == 0);
+  }
+
+  /** Removes the progress bar before the typed line is accepted. */
+  private boolean removeProgress(Widget accept) {
+    reader.setRightPrompt("");
+    return accept.apply();
+  }
+
+  /** A line editor on the terminal of this process, if it supports editing. */
+  static Optional<LineConsole> open(List<String> commands) {
+    return terminal().map(terminal -> new LineEditor(terminal, commands));
+  }
+
+  /** Opens the terminal of this process, if it supports cursor movement. */
+  public static Optional<org.jline.terminal.Terminal> terminal() {
+    String type = System.getenv("TERM");
+    if (System.console() == null || type == null || type.equals("dumb")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          TerminalBuilder.builder()
+              .system(true)
+              .exec(true)
+              .jni(false)
+              .ffm(false)
+              .jna(false)
+              .jansi(false)
+              .dumb(false)
+              .encoding(charset())
+              .build());
+    } catch (IOException | IllegalStateException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** UTF-8, unless the locale has another encoding: most terminals use it even without a locale. */
+  private static Charset charset() {
+    Charset console = System.console().charset();
+    return console.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : console;
+  }
+
+  @Override
+  public void read(Consumer<Input> inputs) {
+    Thread typing = new Thread(() -> readLines(inputs), "typing");
+    typing.setDaemon(true);
+    thread = typing;
+    typing.start();
+  }
+
+  private void readLines(Consumer<Input> inputs) {
+    while (!closed) {
+      try {
+        reader.option(LineReader.Option.ERASE_LINE_ON_FINISH, false);
+        // Pasted text may have several lines.
+        reader.readLine(PROMPT).lines().map(Input.Typed::new).forEach(inputs);
+      } catch (UserInterruptException e) {
+        if (!closed) {
+          inputs.accept(new Input.Interrupted());
+        }
+      } catch (EndOfFileException e) {
+        inputs.accept(new Input.Ended());
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void show(String line) {
+    reader.printAbove(line);
+  }
+
+  @Override
+  public void progress(String bar) {
+    // JLine interprets per cent signs.
+    reader.setRightPrompt(bar.replace("%", "%%"));
+    try {
+      reader.callWidget(LineReader.REDISPLAY);
+    } catch (IllegalStateException e) {
+      // No line is being edited, so there is nowhere to draw it.
+    }
+  }
+
+  @Override
+  public boolean isInteractive() {
+    return true;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    Thread typing = thread;
+    try {
+      if (typing != null && typing != Thread.currentThread()) {
+        eraseEmptyPrompt();
+        typing.interrupt();
+        typing.join(CLOSING_MILLIS);
+      }
+      terminal.close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      // The terminal was closed.
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package dev.parley.cli.shell;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import dev.parley.node.http.operator.LogControl;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Configures the log, which goes to stderr, since stdout is for output that scripts read. */
+public final class Logging {
+
+  private static final String TEXT = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n";
+
+  /** With the name of the class, for developers. */
+  private static final String DETAILED = TEXT.replace("%msg", "%logger{0} %msg");
+
+  private static final String CONSOLE = "console";
+
+  private Logging() {}
+
+  /**
+   * Sets up logging for a command. It isn't a file on the class path, which would also configure
+   * programs that embed a node, and takes a fifth of a node's start to read.
+   */
+  public static void configure(String level, boolean json) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    context.reset();
+    ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+    appender.setContext(context);
+    appender.setName(CONSOLE);
+    appender.setTarget("System.err");
+    appender.setEncoder(encoder(context, json, Level.toLevel(level)));
+    appender.addFilter(new NetworkNoise());
+    appender.start();
+    ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+    root.setLevel(Level.toLevel(level));
+    root.addAppender(appender);
+    silenceLibraries(context, root.getLevel());
+  }
+
+  /** Changes how much the node itself logs; libraries keep their level. */
+  public static LogControl control() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    ch.qos.logback.classic.Logger own = context.getLogger("dev.parley");
+    return new LogControl() {
+      @Override
+      public String level() {
+        return own.getEffectiveLevel().toString().toLowerCase(Locale.ROOT);
+      }
+
+      @Override
+      public void level(String level) {
+        own.setLevel(Level.toLevel(level));
+      }
+    };
+  }
+
+  /**
+   * Calls {@code watcher} for each {@link Error} before it is logged. Libraries catch and log
+   * errors such as out of memory, after which the node can't run reliably.
+   */
+  public static void watchErrors(Consumer<Error> watcher) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+    AppenderBase<ILoggingEvent> watching =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            // At lower levels, libraries log optional classes that they can't load.
+            if (event.getLevel() == Level.ERROR
+                && event.getThrowableProxy() instanceof ThrowableProxy logged
+                && logged.getThrowable() instanceof Error error) {
+              watcher.accept(error);
+            }
+          }
+        };
+    watching.setContext(context);
+    watching.start();
+    Appender<ILoggingEvent> console = root.getAppender(CONSOLE);
+    root.detachAppender(console);
+    root.addAppender(watching);
+    root.addAppender(console);
+  }
+
+  /** Raises the log level of noisy libraries. */
+  private static void silenceLibraries(LoggerContext context, Level level) {
+    if (level.isGreaterOrEqual(Level.INFO)) {
+      // It warns of lost data whenever a member dies, but it only has the routes of the event bus.
+      context.getLogger("org.infinispan").setLevel(Level.ERROR);
+      context.getLogger("org.infinispan.CLUSTER").setLevel(Level.OFF);
+      context.getLogger("org.jboss").setLevel(Level.WARN);
+      context.getLogger("org.jgroups").setLevel(Level.WARN);
+      // BlockedThreads logs the same in plain words.
+      context.getLogger("io.vertx.core.internal.threadchecker").setLevel(Level.OFF);
+      context.getLogger("io.vertx.core.impl.BlockedThreadChecker").setLevel(Level.OFF);
+    }
+  }
+
+  private static Encoder<ILoggingEvent> encoder(LoggerContext context, boolean json, Level level) {
+    if (json) {
+      JsonEncoder encoder = new JsonEncoder();
+      encoder.setContext(context);
+      encoder.start();
+      return encoder;
+    }
+    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+    encoder.setContext(context);
+    encoder.setPattern(level.isGreaterOrEqual(Level.INFO) ? TEXT : DETAILED);
+    encoder.start();
+    return encoder;
+  }
+}

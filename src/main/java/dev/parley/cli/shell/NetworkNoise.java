@@ -1,0 +1,55 @@
+package dev.parley.cli.shell;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
+import dev.parley.base.TokenBucket;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Keeps strangers from filling the log. Netty and Vert.x log some mistakes of clients as errors,
+ * such as a wrong start of HTTP/2. So each of their classes gets a few lines, then one a minute.
+ */
+final class NetworkNoise extends Filter<ILoggingEvent> {
+
+  private static final int BURST = 5;
+  private static final int SECONDS_PER_LINE = 60;
+
+  private final Map<String, TokenBucket> lines = new HashMap<>();
+
+  @Override
+  public FilterReply decide(ILoggingEvent event) {
+    String logger = event.getLoggerName();
+    boolean isLimited =
+        event.getLevel().isGreaterOrEqual(Level.WARN)
+            && (logger.startsWith("io.netty.") || logger.startsWith("io.vertx."));
+    if (isLimited && (isRefusedStream(event.getThrowableProxy()) || !tryTake(event))) {
+      return FilterReply.DENY;
+    }
+    return FilterReply.NEUTRAL;
+  }
+
+  private synchronized boolean tryTake(ILoggingEvent event) {
+    long slowTime = event.getTimeStamp() / SECONDS_PER_LINE;
+    return lines
+        .computeIfAbsent(event.getLoggerName(), first -> new TokenBucket(1, BURST, slowTime))
+        .tryTake(slowTime);
+  }
+
+  /**
+   * Vert.x 5.2 throws if an HTTP/2 connection breaks while it refuses a stream. No harm is done.
+   */
+  private static boolean isRefusedStream(IThrowableProxy thrown) {
+    if (thrown == null
+        || !thrown.getClassName().equals(NullPointerException.class.getName())
+        || thrown.getStackTraceElementProxyArray().length == 0) {
+      return false;
+    }
+    StackTraceElement top = thrown.getStackTraceElementProxyArray()[0].getStackTraceElement();
+    return top.getClassName().endsWith(".Http2ConnectionImpl")
+        && top.getMethodName().equals("onConnectionError");
+  }
+}

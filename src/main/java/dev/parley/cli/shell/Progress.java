@@ -1,0 +1,36 @@
+package dev.parley.cli.shell;
+
+import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Prints a line about long work every few seconds. Short work prints none. For one thread. */
+public final class Progress {
+
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final Consumer<String> lines;
+  private long shownAt = System.nanoTime();
+
+  public Progress(PrintWriter err) {
+    this(
+        line -> {
+          err.println(line);
+          err.flush();
+        });
+  }
+
+  public Progress(Consumer<String> lines) {
+    this.lines = lines;
+  }
+
+  /** Prints the text, unless one was printed recently. */
+  public void show(Supplier<String> text) {
+    long now = System.nanoTime();
+    if (now - shownAt >= INTERVAL_NANOS) {
+      shownAt = now;
+      lines.accept(text.get());
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package dev.parley.client;
+
+import dev.parley.base.Internal;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Runs procedures: code that reads from top to bottom, and waits for the node and the disk. They
+ * run on the client's own threads, never on an event loop. A blocking client runs them on the
+ * caller's thread. Thread-safe.
+ *
+ * <pre>{@code
+ * Future<String> title = client.procedures().call(() -> titleOf(await(client.groups().ops(chat))));
+ * }</pre>
+ */
+@Internal
+public final class Procedures {
+
+  /** How many calls of a program run at the same time. Further ones wait for their turn. */
+  private static final int MAX_CALLS = 32;
+
+  private static final long IDLE_SECONDS = 10;
+
+  /** A procedure without a result. */
+  public interface Task {
+    void run() throws Exception;
+  }
+
+  private final class Worker extends Thread {
+    final AtomicInteger busy = Procedures.this.busy;
+
+    Worker(Runnable work) {
+      super(work, "parley-client");
+      setDaemon(true);
+    }
+  }
+
+  /** Null for a blocking client. */
+  private final Vertx vertx;
+
+  /** The procedures that have not ended, and do not {@link #await} anything. */
+  private final AtomicInteger busy = new AtomicInteger();
+
+  private final ThreadPoolExecutor calls =
+      new ThreadPoolExecutor(
+          MAX_CALLS,
+          MAX_CALLS,
+          IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Worker::new);
+
+  private final ThreadPoolExecutor steps =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          Worker::new);
+
+  Procedures(Vertx vertx) {
+    this.vertx = vertx;
+    calls.allowCoreThreadTimeOut(true);
+  }
+
+  /** Runs the procedure of a public method. Within another procedure, it is an ordinary call. */
+  public <T> Future<T> call(Callable<T> procedure) {
+    return Thread.currentThread() instanceof Worker ? runHere(procedure) : submit(calls, procedure);
+  }
+
+  /** The same without a result. */
+  public Future<Void> run(Task procedure) {
+    return call(withoutResult(procedure));
+  }
+
+  /**
+   * Runs a procedure beside the caller, without waiting for a turn. It is for the client's
+   * background work, and for steps that other procedures may be waiting for.
+   */
+  public <T> Future<T> spawn(Callable<T> procedure) {
+    return submit(steps, procedure);
+  }
+
+  /** The same without a result. */
+  public Future<Void> start(Task procedure) {
+    return spawn(withoutResult(procedure));
+  }
+
+  /** Waits for a result, or throws the failure as it is. Only a procedure may call it. */
+  public static <T> T await(Future<T> answer) {
+    if (!answer.isComplete()) {
+      sleepUntil(answer);
+    }
+    return answer.succeeded()
+        ? answer.result()
+        : Procedures.<T, RuntimeException>rethrow(answer.cause());
+  }
+
+  private static void sleepUntil(Future<?> answer) {
+    AtomicInteger busy =
+        Thread.currentThread() instanceof Worker worker ? worker.busy : new AtomicInteger();
+    CountDownLatch done = new CountDownLatch(1);
+    answer.onComplete(
+        result -> {
+          busy.incrementAndGet();
+          done.countDown();
+        });
+    busy.decrementAndGet();
+    try {
+      done.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClosedException(e);
+    }
+  }
+
+  /**
+   * Whether all procedures wait for something, or have ended. Only then may a simulation skip time.
+   */
+  boolean isIdle() {
+    return busy.get() == 0;
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T, E extends Throwable> T rethrow(Throwable failure) throws E {
+    throw (E) failure;
+  }
+
+  private static Callable<Void> withoutResult(Task procedure) {
+    return () -> {
+      procedure.run();
+      return null;
+    };
+  }
+
+  private static <T> Future<T> runHere(Callable<T> procedure) {
+    try {
+      return Future.succeededFuture(procedure.call());
+    } catch (Throwable e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  private <T> Future<T> submit(Executor threads, Callable<T> procedure) {
+    if (vertx == null) {
+      return runHere(procedure);
+    }
+    try {
+      Call<T> call = new Call<>(vertx.getOrCreateContext(), procedure, Promise.promise(), busy);
+      busy.incrementAndGet();
+      threads.execute(call);
+      return call.result.future();
+    } catch (RejectedExecutionException e) {
+      return Future.failedFuture(new ClosedException(e));
+    }
+  }
+
+  /** A procedure whose result goes to the context of its caller. */
+  private record Call<T>(
+      Context caller, Callable<T> procedure, Promise<T> result, AtomicInteger busy)
+      implements Runnable {
+
+    @Override
+    public void run() {
+      finish(runHere(procedure));
+      busy.decrementAndGet();
+    }
+
+    void finish(Future<T> outcome) {
+      try {
+        caller.runOnContext(turn -> result.handle(outcome));
+      } catch (RejectedExecutionException vertxIsClosed) {
+        result.handle(outcome);
+      }
+    }
+  }
+
+  /** Ends all procedures with a {@link ClosedException}. */
+  void close() {
+    steps.shutdownNow();
+    for (Runnable waiting : calls.shutdownNow()) {
+      ((Call<?>) waiting).finish(Future.failedFuture(new ClosedException(null)));
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.Internal;
+import dev.parley.base.SecretFile;
+import dev.parley.base.Stable;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.e2ee.SecretCopy;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.crypto.InvalidKey;
+import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.Wallet;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A user's key file, opened. The file is the whole account: the signing key, the secret for
+ * encrypted messages, and the node. So a copy of it is enough to read and send on another machine.
+ * The methods block.
+ *
+ * <p>The file is an Ethereum wallet with two further fields: {@code parley} has the encrypted
+ * secret, and {@code parley_node} the URL of the node. It is replaced atomically when one of them
+ * changes, so a crash leaves the old file or the new one.
+ */
+@Stable
+@NullMarked
+public final class Account {
+
+  /** The environment variable with the passphrase. */
+  public static final String PASSPHRASE_VARIABLE = "PARLEY_PASSPHRASE";
+
+  private static final String SECRET = "parley";
+  private static final String NODE = "parley_node";
+  private static final int MAX_BYTES = 16 * 1024;
+
+  private final Path file;
+  private final SigningKey key;
+
+  /** The content when the file was opened. */
+  private final JsonObject opened;
+
+  private volatile @Nullable Object node;
+
+  /** Null until it is needed. */
+  private @Nullable ChatStorage storage;
+
+  private Account(Path file, byte[] content, SigningKey key) {
+    this.file = file;
+    this.key = key;
+    this.opened = parse(content);
+    this.node = opened.getValue(NODE);
+  }
+
+  /**
+   * Creates the key file of a new user. The user has no recovery words, so keep a copy of the file.
+   *
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
+   */
+  public static Account create(Path keyFile, char[] passphrase) throws IOException {
+    SecureRandom random = new SecureRandom();
+    SigningKey key = SigningKey.random(random);
+    Wallet.create(keyFile, key, passphrase, Wallet.Cost.STANDARD, random);
+    Account account = unlock(keyFile, wallet -> key);
+    OwnKeys.create(account.storage().keys(), random);
+    return account;
+  }
+
+  /**
+   * Opens a key file with the passphrase in the environment variable {@code PARLEY_PASSPHRASE}.
+   *
+   * @throws InvalidKey if the variable is not set or wrong, or if the file is not a key file
+   */
+  public static Account open(Path keyFile) throws IOException {
+    String passphrase = System.getenv(PASSPHRASE_VARIABLE);
+    if (passphrase == null) {
+      throw new InvalidKey("set " + PASSPHRASE_VARIABLE + " to the passphrase of " + keyFile);
+    }
+    return open(keyFile, passphrase::toCharArray);
+  }
+
+  /**
+   * Opens a key file.
+   *
+   * @param passphrase is called once the file has been read
+   * @throws InvalidKey if the passphrase is wrong, or if the file is not a key file
+   */
+  public static Account open(Path keyFile, Supplier<char[]> passphrase) throws IOException {
+    return unlock(keyFile, wallet -> Wallet.decrypt(wallet, passphrase.get()));
+  }
+
+  /**
+   * Opens a key file whose key the caller may know already.
+   *
+   * @param decrypt gets the part of the file that never changes, and returns the key in it
+   */
+  @Internal
+  public static Account unlock(Path keyFile, Function<byte[], SigningKey> decrypt)
+      throws IOException {
+    byte[] content = SecretFile.read(keyFile, MAX_BYTES);
+    return new Account(keyFile, content, decrypt.apply(encode(wallet(parse(content)))));
+  }
+
+  public SigningKey key() {
+    return key;
+  }
+
+  /**
+   * The node that the file remembers; empty if it remembers none.
+   *
+   * @throws InvalidKey if the file has something else in its place
+   */
+  public Optional<URI> node() {
+    try {
+      return Optional.ofNullable(node).map(url -> checked(URI.create(url.toString())));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidKey("the field " + NODE + " in " + file + " is not the URL of a node");
+    }
+  }
+
+  /**
+   * Writes a node into the file, in place of the one that it remembers.
+   *
+   * @throws IllegalArgumentException if a client could not use this URL
+   */
+  public void rememberNode(URI url) throws IOException {
+    String text = checked(url).toString();
+    if (!text.equals(node)) {
+      write(NODE, text);
+      node = text;
+    }
+  }
+
+  private URI checked(URI url) {
+    return ClientOptions.of(url, key).nodes().get(0);
+  }
+
+  /**
+   * What this device stores for the user, in the encrypted database {@code FILE.db} beside the key
+   * file. A new device gets the secret from the key file, and a secret that is made or replaced
+   * later is written into it.
+   */
+  public synchronized ChatStorage storage() {
+    if (storage == null) {
+      JsonObject copy = opened.getValue(SECRET) instanceof JsonObject json ? json : null;
+      storage =
+          ChatStorage.beside(file, key, keys -> SecretCopy.keep(keys, key, copy, this::saveSecret));
+    }
+    return storage;
+  }
+
+  /** The device has the secret too, so it goes on working with a key file that it can't write. */
+  private void saveSecret(JsonObject copy) {
+    try {
+      write(SECRET, copy);
+    } catch (IOException e) {
+      LoggerFactory.getLogger(Account.class)
+          .warn("A copy of {} will lack the secret for encrypted messages: {}", file, e.toString());
+    }
+  }
+
+  /** It has a lock of its own, since the storage calls it while that is locked. */
+  private void write(String field, Object value) throws IOException {
+    synchronized (opened) {
+      replace(field, value);
+    }
+  }
+
+  private void replace(String field, Object value) throws IOException {
+    Path target = file.toRealPath();
+    JsonObject json = parse(SecretFile.read(target, MAX_BYTES));
+    if (!wallet(json).equals(wallet(opened))) {
+      throw new IOException("the file has another key now");
+    }
+    byte[] content = encode(json.put(field, value));
+    if (content.length > MAX_BYTES) {
+      throw new IOException("the file would be too large to read");
+    }
+    SecretFile.replaceConcurrently(target, out -> Channels.newOutputStream(out).write(content));
+  }
+
+  private static JsonObject wallet(JsonObject content) {
+    JsonObject wallet = content.copy();
+    wallet.remove(SECRET);
+    wallet.remove(NODE);
+    return wallet;
+  }
+
+  private static JsonObject parse(byte[] content) {
+    try {
+      String text = new String(content, StandardCharsets.UTF_8);
+      if (new JacksonCodec().fromString(text) instanceof JsonObject json) {
+        return json;
+      }
+    } catch (DecodeException e) {
+      // The message below says it without quoting the file.
+    }
+    throw new InvalidKey("a wallet is a JSON object, this is not");
+  }
+
+  private static byte[] encode(JsonObject json) {
+    return new JacksonCodec().toString(json).getBytes(StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.EventMapper;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.Procedures;
+import dev.parley.client.Retries;
+import dev.parley.client.store.StorageException;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Connects a stream of events to its {@link ChatFeed}, which runs as a procedure. */
+final class ChatStream<T> implements EventMapper<T> {
+
+  private final ChatClient chat;
+  private final ChatFeed feed;
+  private final Procedures procedures;
+  private final BiFunction<LiveEvent, List<ChatEvent>, List<T>> select;
+  private volatile Runnable wake = () -> {};
+
+  /**
+   * @param select makes what the program gets, from an event and what the feed has made of it
+   */
+  ChatStream(
+      ChatClient chat, boolean isResumed, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
+    this.chat = chat;
+    this.feed = new ChatFeed(chat.reader(), chat.devices(), isResumed, this::wake);
+    this.procedures = chat.encrypted().plain().procedures();
+    this.select = select;
+  }
+
+  @Override
+  public void attach(Runnable wakeStream) {
+    wake = wakeStream;
+  }
+
+  void wake() {
+    wake.run();
+  }
+
+  @Override
+  public Future<List<T>> apply(LiveEvent event) {
+    return procedures.spawn(
+        () -> {
+          List<T> result = select.apply(event, feed.apply(event));
+          chat.doRegularWork(event);
+          return result;
+        });
+  }
+
+  @Override
+  public boolean isTemporary(Throwable failure) {
+    return failure instanceof StorageException it ? it.isTemporary() : Retries.isTemporary(failure);
+  }
+
+  @Override
+  public Future<Boolean> mayPass(Throwable refusal) {
+    return procedures
+        .spawn(() -> chat.reader().sync.mayBeAdmitted(refusal))
+        .otherwise(Retries::isTemporary);
+  }
+}

@@ -1,0 +1,197 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
+import dev.parley.client.devices.DeviceMap;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StoredChat;
+import dev.parley.client.sync.Listing;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.InboxFilter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Lists the user's conversations: it takes the node's list into the store, and shows the store. The
+ * methods block.
+ */
+final class Conversations {
+
+  static final int MAX_CHATS = 10_000;
+
+  /** Strangers can make any number of requests, so the first page looks only at the latest ones. */
+  private static final int LATEST_REQUESTS = 500;
+
+  private final ChatReader reader;
+  private final ChatStorage storage;
+  private final Address self;
+
+  /** A chat with its place in the list. */
+  private record Placed(StoredChat chat, Position place) {}
+
+  Conversations(ChatReader reader) {
+    this.reader = reader;
+    this.storage = reader.storage;
+    this.self = reader.client.plain().address();
+  }
+
+  /** See {@link ChatClient#conversations}. */
+  Answer<ConversationPage> list(InboxFilter only, int limit, String after) {
+    Position before = after == null ? Position.END : Position.before(after);
+    Listing listing = reader.sync.listing();
+    RuntimeException failure = ChatReader.tryToFetch(() -> fetch(listing, only, after == null));
+    List<Placed> all = sorted(only).stream().filter(one -> one.place.isBefore(before)).toList();
+    if (failure != null && storage.chats().all().isEmpty()) {
+      throw failure;
+    }
+    List<Conversation> rows = new ArrayList<>();
+    Iterator<Placed> left = all.iterator();
+    Placed last = null;
+    while (rows.size() < limit && left.hasNext()) {
+      last = left.next();
+      failure = failure == null ? fetchRow(listing, last.chat.recipient) : failure;
+      row(last).ifPresent(rows::add);
+    }
+    noteAccepted(rows);
+    if (failure == null) {
+      reader.eraseDue();
+    }
+    rows.sort(Comparator.comparingLong(this::timeOf).reversed());
+    return new Answer<>(
+        new ConversationPage(rows, left.hasNext() ? last.place.toString() : null), failure);
+  }
+
+  private void fetch(Listing listing, InboxFilter only, boolean isFirstPage) {
+    reader.prepare();
+    listing.fetch(only, only == InboxFilter.REQUESTS && isFirstPage ? LATEST_REQUESTS : MAX_CHATS);
+    // A node that has deleted all of the user's messages lists a contact as a request.
+    if (only == InboxFilter.ACCEPTED
+        && sorted(only).stream().anyMatch(one -> !listing.has(one.chat.recipient))) {
+      listing.fetch(InboxFilter.REQUESTS, LATEST_REQUESTS);
+    }
+  }
+
+  /** The stored chats, and the contacts whose messages the node has deleted. The latest first. */
+  private List<Placed> sorted(InboxFilter only) {
+    StoreView view = reader.view();
+    SharedSettings settings = view.blocking.settings();
+    Map<Recipient, StoredChat> chats = new HashMap<>();
+    storage.chats().all().forEach(chat -> chats.put(chat.recipient, chat));
+    Map<Address, Instant> contacts = settings.contacts();
+    contacts
+        .keySet()
+        .forEach(peer -> chats.computeIfAbsent(new Recipient.Peer(peer), StoredChat::new));
+    Stream.concat(
+            reader.dialogs.accepted().keySet().stream(),
+            settings.formerKeys().stream()
+                .filter(key -> reader.client.knownKeyChanges().isOut(key)))
+        .forEach(earlier -> chats.remove(new Recipient.Peer(earlier)));
+    return chats.values().stream()
+        .filter(chat -> !chat.isRemoved && !view.blocking.hidesDialog(chat.recipient))
+        .filter(
+            chat ->
+                only == InboxFilter.ALL || view.isAccepted(chat) == (only == InboxFilter.ACCEPTED))
+        .map(
+            chat ->
+                new Placed(chat, Position.of(stampOf(chat, contacts), chat.recipient.chat(self))))
+        // A dialog that was only opened is no conversation yet.
+        .filter(one -> one.place.hlc() > 0 || one.chat.kind != ChatKind.DM)
+        .sorted(Comparator.comparing(Placed::place).reversed())
+        .toList();
+  }
+
+  /** A change moves no chat up, once the device knows that it is one. */
+  private static long stampOf(StoredChat chat, Map<Address, Instant> contacts) {
+    long stamp =
+        chat.activity > 0 && chat.previewedHlc == chat.listedHlc
+            ? chat.activity
+            : Math.max(chat.activity, chat.listedHlc);
+    return stamp == 0
+            && chat.recipient instanceof Recipient.Peer peer
+            && contacts.containsKey(peer.address())
+        ? Hlc.of(contacts.get(peer.address()).toEpochMilli(), 1)
+        : stamp;
+  }
+
+  /** A group without messages has the place of the user's join. */
+  private long timeOf(Conversation row) {
+    GroupState group =
+        row.lastHlc() == 0 && row.peer() == null ? reader.client.knownGroupState(row.chat()) : null;
+    return group == null ? row.lastHlc() : group.membership(self).since();
+  }
+
+  /** Returns a failure that concerns all chats. A chat that can't be read hides no other. */
+  private RuntimeException fetchRow(Listing listing, Recipient chat) {
+    RuntimeException failure =
+        ChatReader.tryToFetch(
+            () -> {
+              if (chat instanceof Recipient.Group group) {
+                listing.fetchOps(group);
+              }
+              listing.fetchPreview(
+                  chat,
+                  () ->
+                      Optional.ofNullable(reader.view().newest(chat))
+                          .map(FullMessage::position)
+                          .orElse(null));
+              FullMessage newest = reader.view().newest(chat);
+              if (newest != null && newest.read().awaitsKey()) {
+                reader.sync.openWaiting(chat);
+              }
+            });
+    return Backfill.isGeneral(failure) ? failure : null;
+  }
+
+  /** Empty if blocking hides the chat, or the user has deleted it or is no longer in it. */
+  private Optional<Conversation> row(Placed placed) {
+    StoreView view = reader.view();
+    SharedSettings settings = view.blocking.settings();
+    Recipient with = placed.chat.recipient;
+    StoredChat chat = storage.chats().get(with);
+    Conversation row = view.row(chat);
+    // The user's own dialog also has the messages between devices.
+    boolean hasNoNotes =
+        self.equals(row.peer()) && row.last() == null && !settings.isAccepted(with, 0);
+    if (chat.isRemoved
+        || hasNoNotes
+        || !row.accepted() && view.blocking.isInvitation(with, view.facts(with).group())) {
+      return Optional.empty();
+    } else if (settings.isUnlisted(with, Hlc.physicalMs(view.joined(with)))) {
+      if (row.last() == null && row.unread() == 0) {
+        return Optional.empty();
+      }
+      storage.shared().addReturn(with, settings, view.nowMs);
+    }
+    return Optional.of(
+        row.last() == null && row.peer() != null ? row.withLastHlc(placed.place.hlc()) : row);
+  }
+
+  /** Tells the user's other devices which chats are accepted, since nodes forget that. */
+  private void noteAccepted(List<Conversation> rows) {
+    StoreView view = reader.view();
+    List<DeviceMap.Accepted> accepted = new ArrayList<>();
+    for (Conversation row : rows) {
+      long joined = view.joined(row.recipient());
+      if (row.accepted() && (row.peer() != null || joined != 0)) {
+        accepted.add(
+            new DeviceMap.Accepted(
+                row.recipient(), joined, joined == 0 ? row.activityMs() : Hlc.physicalMs(joined)));
+      }
+    }
+    storage.shared().addAccepted(accepted, view.nowMs);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.Backoff;
+import dev.parley.client.ApiException;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Retries;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StoredMessage;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Finds the messages whose events a stream has missed. After a {@link LiveEvent.Resync} it compares
+ * all chats in the background, and then wakes the stream. The methods block.
+ */
+final class MissedMessages {
+
+  private static final Backoff PAUSES = new Backoff(2_000, 600_000);
+
+  private final ChatReader reader;
+  private final ParleyClient plain;
+  private final History history;
+  private final Runnable wake;
+  private final boolean isResumed;
+  private final long createdMs;
+
+  /** The stream tells nothing that was written before this time. 0 until its first event. */
+  private long sinceMs;
+
+  /** The {@link History#lastArrival} when the stream last had all events. */
+  private long arrival;
+
+  /** The same when the stream began. */
+  private long firstArrival;
+
+  /**
+   * Whether the events are those after the stream's cursor, which the program may not have handled.
+   */
+  private boolean isReplaying;
+
+  /** Counts the resyncs, and those after which the device has caught up. */
+  private final AtomicInteger resyncs = new AtomicInteger();
+
+  private final AtomicInteger caughtUp = new AtomicInteger();
+  private int started;
+  private int taken;
+
+  /** Where the next {@link #take} goes on; null if there is nothing to take. */
+  private Position next;
+
+  /** Whether a run in the background has stored messages since the last {@link #take}. */
+  private final AtomicBoolean hasFetched = new AtomicBoolean();
+
+  /**
+   * @param isResumed whether the stream begins at a cursor, and not now
+   */
+  MissedMessages(ChatReader reader, boolean isResumed, Runnable wake) {
+    this.reader = reader;
+    this.plain = reader.client.plain();
+    this.history = reader.storage.history();
+    this.wake = wake;
+    this.isResumed = isResumed;
+    this.createdMs = reader.nowMs();
+  }
+
+  void note(LiveEvent event) {
+    if (sinceMs == 0) {
+      // A cursor has no time, but the program has stopped after the newest stored message.
+      long newest = isResumed ? history.newestStamp() : 0;
+      sinceMs = newest == 0 ? reader.nowMs() : Math.min(reader.nowMs(), Hlc.physicalMs(newest));
+      arrival = history.lastArrival();
+      firstArrival = arrival;
+      isReplaying = isResumed;
+    }
+    isReplaying &= !(event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready);
+    if (event instanceof LiveEvent.Resync) {
+      resyncs.incrementAndGet();
+    } else if (event instanceof LiveEvent.Ready && started < resyncs.get()) {
+      started = resyncs.get();
+      fetchLater(started, 0);
+    } else if (event instanceof LiveEvent.NewMessage && taken == resyncs.get() && next == null) {
+      arrival = history.lastArrival();
+    }
+  }
+
+  /** Whether an earlier program has got a message, which now only comes back to a restored node. */
+  boolean isOld(Message message) {
+    return !isReplaying
+        && message.ts() < createdMs
+        && history.had(message.chat(), message.key(), firstArrival);
+  }
+
+  private void fetchLater(int resync, int failures) {
+    long fromMs = sinceMs;
+    plain
+        .requests()
+        .pause(failures == 0 ? 0 : PAUSES.jittered(failures - 1, SharedRandom.INSTANCE))
+        .compose(paused -> plain.procedures().start(() -> fetch(resync, fromMs)))
+        .onComplete(
+            result -> {
+              boolean mayPass =
+                  Retries.isTemporary(result.cause())
+                      || ApiException.hasCode(result.cause(), "not_member");
+              if (mayPass && resync == resyncs.get()) {
+                fetchLater(resync, failures + 1);
+              } else {
+                caughtUp.accumulateAndGet(resync, Math::max);
+              }
+              hasFetched.set(true);
+              wake.run();
+            });
+  }
+
+  /** The ops that the device hands back may make further messages visible. */
+  private void fetch(int resync, long fromMs) {
+    ChatReader.tryToFetch(reader.sync::handBack);
+    new Backfill(reader, ChatReader.MAX_PAGE, () -> resync == resyncs.get()).fetchSince(fromMs);
+  }
+
+  /**
+   * The next of the messages that were stored while events were missing. Some may have been told.
+   */
+  List<StoredMessage> take() {
+    if (next == null && hasFetched.getAndSet(false)) {
+      taken = caughtUp.get();
+      next = Position.atTime(sinceMs);
+    }
+    if (next == null) {
+      return List.of();
+    }
+    List<StoredMessage> some = history.arrivedAfter(arrival, next);
+    next = some.isEmpty() ? null : some.get(some.size() - 1).position().next();
+    if (next != null || hasFetched.get()) {
+      wake.run();
+    }
+    return some;
+  }
+}

@@ -1,0 +1,394 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage.Rejected;
+import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.Gaps;
+import dev.parley.client.conversation.Markdown;
+import dev.parley.client.conversation.MessageView;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StoredChat;
+import dev.parley.client.store.StoredMessage;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What a device shows of its store at one moment. It is a function of the stored records, the
+ * shared settings and the time, and asks no node. For one thread; the methods block.
+ */
+final class StoreView {
+
+  /** How many hidden messages a page passes before it ends, and a preview before it gives up. */
+  private static final int MAX_HIDDEN = 20_000;
+
+  private static final int MAX_HIDDEN_FOR_PREVIEW = 500;
+  private static final int MAX_UNREAD = 999;
+
+  final Blocking blocking;
+  final long nowMs;
+
+  private final ChatStorage storage;
+  private final History history;
+  private final Address self;
+  private final Function<Hash, GroupState> groups;
+  private final Map<Recipient, ChatFacts> facts = new HashMap<>();
+  private final Map<Recipient, Boolean> hasHistory = new HashMap<>();
+  private final Map<Recipient, StoredChat> chats = new HashMap<>();
+
+  /**
+   * @param groups returns the last known state of a group, or null
+   */
+  StoreView(ChatStorage storage, Blocking blocking, Function<Hash, GroupState> groups, long nowMs) {
+    this.storage = storage;
+    this.history = storage.history();
+    this.self = blocking.self();
+    this.blocking = blocking;
+    this.groups = groups;
+    this.nowMs = nowMs;
+  }
+
+  ChatFacts facts(Recipient chat) {
+    return facts.computeIfAbsent(
+        chat,
+        any ->
+            ChatFacts.of(
+                self,
+                chat,
+                chat instanceof Recipient.Group it ? groups.apply(it.chat()) : null,
+                blocking::hides));
+  }
+
+  private StoredChat stored(Recipient chat) {
+    return chats.computeIfAbsent(chat, storage.chats()::get);
+  }
+
+  /** Whether the user gets a message at all. */
+  private boolean isVisible(Recipient chat, FullMessage message) {
+    Posted posted = message.posted();
+    // The readers of a channel may send changes and nothing else.
+    boolean mayWrite =
+        message.attempts().get(0).isChange() || facts(chat).mayWrite(posted.author(), posted.hlc());
+    return mayWrite
+        && isMeantForUser(chat, message.read())
+        && !posted.hasDisappeared(nowMs)
+        && !blocking.hides(chat, message.read().message());
+  }
+
+  /** Nobody will give the user the key of what was written for others. */
+  private boolean isMeantForUser(Recipient chat, ReadMessage read) {
+    GroupState group = facts(chat).group();
+    return !read.lacksKey()
+        || group == null
+        || facts(chat).wasMember(self, read.message().hlc())
+        || read.isShared()
+            && hasHistory.computeIfAbsent(
+                chat, any -> group.hasHistory(storage.groups().ops(chat.chat(self))));
+  }
+
+  /** Whether a message is by somebody who may send nothing to its chat. */
+  boolean isByStranger(Recipient chat, Address author, long hlc) {
+    return !facts(chat).mayRespond(author, hlc);
+  }
+
+  private ChatMessage show(Recipient chat, FullMessage message) {
+    Posted posted = message.posted();
+    MessageView view = message.view(facts(chat), nowMs);
+    Hash quoted = view.content().refersTo();
+    ChatMessage.Notes notes =
+        new ChatMessage.Notes(
+            quoted == null ? null : quote(chat, quoted),
+            missingBefore(chat, posted, view),
+            message.attempts().stream().allMatch(StoredMessage::isLate),
+            posted.author().equals(self) && history.isUndelivered(message),
+            null);
+    return new ChatMessage(
+        chat, message.read(), posted, message.changes(), facts(chat), view, notes);
+  }
+
+  private Quote quote(Recipient chat, Hash id) {
+    FullMessage original = history.find(chat.chat(self), id);
+    return original == null || !isVisible(chat, original)
+        ? Quote.unknown(id)
+        : Quote.of(original.posted(), original.view(facts(chat), nowMs));
+  }
+
+  /** Only a text that the device would have got, if the node had it, is missing. */
+  private Hash missingBefore(Recipient chat, Posted message, MessageView view) {
+    Hash id = chat.chat(self);
+    StoredChat known = stored(chat);
+    return Gaps.before(
+            message,
+            view,
+            previous -> history.has(id, previous),
+            previous -> history.changesOf(id, previous),
+            facts(chat),
+            nowMs)
+        .filter(previous -> known.wouldHave(previous.ts()))
+        .filter(previous -> !blocking.settings().isDeleted(chat, Hlc.of(previous.ts(), 0), null))
+        .map(Content.Previous::id)
+        .orElse(null);
+  }
+
+  /** The message with an id; empty if the device lacks it or hides it. */
+  Optional<ChatMessage> find(Recipient chat, Hash id) {
+    return Optional.ofNullable(history.find(chat.chat(self), id))
+        .filter(one -> isVisible(chat, one))
+        .map(one -> show(chat, one));
+  }
+
+  /** The messages of a range that people see. */
+  Stream<ChatMessage> messages(Recipient chat, History.Range range) {
+    return shown(chat, history.scan(chat.chat(self), range)).map(one -> show(chat, one));
+  }
+
+  private Stream<FullMessage> shown(Recipient chat, Stream<FullMessage> stored) {
+    return stored.filter(one -> one.attempts().get(0).isShown() && isVisible(chat, one));
+  }
+
+  /**
+   * The stored messages of a page.
+   *
+   * @param end the position of the last one; null if the range has ended before the page was full
+   */
+  record Rows(
+      List<ChatMessage> all,
+      List<Rejected> strangers,
+      long readPosition,
+      Position end,
+      boolean hasMore) {
+
+    Rows withMore() {
+      return new Rows(all, strangers, readPosition, end, true);
+    }
+  }
+
+  /** Reads a range until it has so many messages that people see. */
+  Rows rows(Recipient chat, History.Range range, int limit) {
+    List<ChatMessage> all = new ArrayList<>();
+    List<Rejected> strangers = new ArrayList<>();
+    long readPosition = 0;
+    int shown = 0;
+    int passed = 0;
+    Iterator<FullMessage> stored = history.scan(chat.chat(self), range).iterator();
+    while (!blocking.hidesDialog(chat) && stored.hasNext()) {
+      FullMessage message = stored.next();
+      Posted posted = message.posted();
+      boolean isOfShownKind = message.attempts().get(0).isShown();
+      if (isByStranger(chat, posted.author(), posted.hlc())) {
+        strangers.add(
+            new Rejected(
+                posted.id().toHex(), "its author " + posted.author() + " may not write here"));
+      } else if (isOfShownKind && !posted.author().equals(self)) {
+        readPosition = Math.max(readPosition, posted.hlc());
+      }
+      boolean isVisible = isVisible(chat, message);
+      if (isVisible) {
+        all.add(show(chat, message));
+      }
+      if (isVisible && isOfShownKind ? ++shown == limit : ++passed == MAX_HIDDEN) {
+        return new Rows(
+            withEachGapOnce(all), strangers, readPosition, message.position(), stored.hasNext());
+      }
+    }
+    return new Rows(withEachGapOnce(all), strangers, readPosition, null, false);
+  }
+
+  /** Two devices of one user can name the same missing text. The oldest message reports it. */
+  private static List<ChatMessage> withEachGapOnce(List<ChatMessage> messages) {
+    Map<Hash, ChatMessage> reporters = new HashMap<>();
+    messages.stream()
+        .filter(ChatMessage::missingBefore)
+        .sorted()
+        .forEach(one -> reporters.putIfAbsent(one.missing(), one));
+    return messages.stream()
+        .map(
+            one ->
+                one.missingBefore() && one != reporters.get(one.missing()) ? one.withoutGap() : one)
+        .toList();
+  }
+
+  /**
+   * Finds the messages that are shown with some words now. The words that a sender put under a
+   * mention are not searched.
+   *
+   * @param in null for all chats
+   * @param author null for all authors
+   */
+  ChatPage search(String words, Recipient in, Address author, MessageFilter filter) {
+    SearchWords wanted =
+        (in != null || author != null) && words.isBlank()
+            ? new SearchWords(List.of())
+            : SearchWords.parse(words);
+    List<ChatMessage> found = new ArrayList<>();
+    Iterator<FullMessage> stored =
+        history
+            .scan(
+                in == null ? null : in.chat(self),
+                History.Range.of(filter),
+                row -> wanted.areIn(row.posted().content().searchText()))
+            .iterator();
+    while (found.size() <= filter.limit() && stored.hasNext()) {
+      FullMessage message = stored.next();
+      Recipient chat = Recipient.of(message.read().message(), self);
+      if ((author == null || author.equals(message.posted().author()))
+          && matches(chat, message, wanted)) {
+        found.add(show(chat, message).withoutGap());
+      }
+    }
+    List<ChatMessage> page = found.stream().limit(filter.limit()).toList();
+    String next =
+        page.size() < found.size() ? page.get(page.size() - 1).position().toString() : null;
+    return new ChatPage(page, List.of(), next, null, 0, false);
+  }
+
+  private boolean matches(Recipient chat, FullMessage message, SearchWords wanted) {
+    MessageView view = message.view(facts(chat), nowMs);
+    return message.attempts().get(0).isShown()
+        && view.state() == MessageView.State.SHOWN
+        && !(view.content() instanceof Content.Unreadable)
+        && wanted.areIn(
+            Markdown.withLabels(
+                view.content().searchText(), view.content().markup(), mention -> " "))
+        && isVisible(chat, message);
+  }
+
+  /** Whether a change has an effect, or may have one when its target arrives. */
+  boolean mayCount(Recipient chat, Posted change) {
+    return change.content().targets().stream()
+        .map(id -> history.find(chat.chat(self), id))
+        .anyMatch(
+            text ->
+                text == null
+                    || text.posted().content() instanceof Content.Unreadable
+                    || counts(chat, change.aimedAt(text.posted().id()), text));
+  }
+
+  private boolean counts(Recipient chat, Posted change, FullMessage text) {
+    if (change.content() instanceof Content.Delete) {
+      return MessageView.deletes(change, text.posted(), facts(chat));
+    }
+    List<Posted> relevant = new ArrayList<>(text.changes());
+    relevant.removeIf(other -> !(other.content() instanceof Content.Delete));
+    MessageView before = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
+    relevant.add(change);
+    MessageView after = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
+    boolean takesBack = change.content() instanceof Content.Reaction it && it.emoji().isEmpty();
+    return after.state() == MessageView.State.SHOWN && (takesBack || !after.equals(before));
+  }
+
+  /** The newest message of a chat that people see; null if there is none. */
+  FullMessage newest(Recipient chat) {
+    return shown(
+            chat,
+            history.scan(chat.chat(self), History.Range.NEWEST_FIRST).limit(MAX_HIDDEN_FOR_PREVIEW))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The stamp at which the user's present membership began; 0 in a dialog and if it is unknown. */
+  long joined(Recipient chat) {
+    return facts(chat).group() == null ? 0 : facts(chat).group().membership(self).since();
+  }
+
+  /** Whether the user has accepted a chat, on any device. */
+  boolean isAccepted(StoredChat chat) {
+    SharedSettings settings = blocking.settings();
+    return chat.isAccepted
+        || settings.isAccepted(chat.recipient, 0)
+            && settings.isAccepted(chat.recipient, joined(chat.recipient));
+  }
+
+  /** The row of a chat in the list of conversations. */
+  Conversation row(StoredChat chat) {
+    Recipient with = chat.recipient;
+    GroupState group = facts(with).group();
+    FullMessage newest = newest(with);
+    int unread = unread(chat);
+    return new Conversation(
+        with.chat(self),
+        group == null ? chat.kind : group.group().kind(),
+        with instanceof Recipient.Peer peer ? peer.address() : null,
+        group == null ? "" : group.group().title(),
+        isAccepted(chat),
+        newest == null ? chat.listedHlc : newest.posted().hlc(),
+        newest == null ? null : preview(newest, newest.view(facts(with), nowMs)),
+        Math.min(MAX_UNREAD, unread),
+        unread > MAX_UNREAD
+            || unread > 0 && unread == chat.listedUnread && chat.isListedUnreadCapped,
+        chat.readPosition,
+        chat.peerRead);
+  }
+
+  private static Preview preview(FullMessage message, MessageView view) {
+    Posted posted = message.posted();
+    Draft draft;
+    if (view.state() != MessageView.State.SHOWN) {
+      draft = new Content.Delete(List.of(posted.id())).toDraft();
+    } else {
+      draft =
+          view.content() instanceof Content.Text text
+              ? text.toDraft()
+              : Draft.of(message.read().message());
+    }
+    return new Preview(
+        posted.id(),
+        posted.author(),
+        posted.ts(),
+        posted.hlc(),
+        draft.type(),
+        draft.text(),
+        draft.control());
+  }
+
+  /** The node's count stands in for the messages that the device has not fetched. */
+  private int unread(StoredChat chat) {
+    Recipient with = chat.recipient;
+    long after =
+        Math.max(chat.readPosition, Math.max(joined(with), blocking.settings().deletedUpTo(with)));
+    History.Range later = new History.Range(new Position(after, -1).next(), Position.END, false);
+    List<FullMessage> stored =
+        unreadAmong(with, history.scan(with.chat(self), later).limit(MAX_HIDDEN))
+            .limit(MAX_UNREAD + 1)
+            .toList();
+    long late =
+        unreadAmong(with, history.unseen(with.chat(self)).stream())
+            .filter(one -> one.posted().hlc() <= after)
+            .count();
+    boolean hasAll =
+        (chat.hasBeginning || chat.completeTo != 0 && chat.completeFrom <= after)
+            && chat.completeTo >= chat.listedHlc;
+    long listed =
+        hasAll || after >= chat.listedHlc
+            ? 0
+            : chat.listedUnread
+                + stored.stream().filter(one -> one.posted().hlc() > chat.listedHlc).count();
+    return (int) Math.min(Integer.MAX_VALUE, late + Math.max(stored.size(), listed));
+  }
+
+  private Stream<FullMessage> unreadAmong(Recipient chat, Stream<FullMessage> stored) {
+    return shown(chat, stored)
+        .filter(one -> one.posted().isText() && !one.posted().author().equals(self))
+        .filter(one -> one.view(facts(chat), nowMs).state() == MessageView.State.SHOWN);
+  }
+}

@@ -1,0 +1,510 @@
+package dev.parley.client.content;
+
+import dev.parley.base.Emoji;
+import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
+import dev.parley.protocol.Hash;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What a message says. Each kind of message is a record here, and a row in {@link Type}. */
+@Stable
+@NullMarked
+public sealed interface Content {
+
+  /**
+   * The longest text, in bytes of UTF-8, that can be encrypted with one file and all other items.
+   */
+  int MAX_TEXT_BYTES = 42 * 1024;
+
+  /** The table of the kinds of message: the {@code msg_type}, what it is for, and its parser. */
+  enum Type {
+    TEXT(0, Use.SHOWN, Text::parse),
+    MOVED(10, Use.SHOWN, Moved::parse),
+    REACTION(11, Use.RESPONSE, Reaction::parse),
+    EDIT(12, Use.CHANGE, Edit::parse),
+    DELETE(13, Use.CHANGE, Delete::parse),
+    TIMER(14, Use.SHOWN, Timer::parse),
+    UNKNOWN(-1, Use.SHOWN, fields -> Optional.empty()),
+    UNREADABLE(-1, Use.SHOWN, fields -> Optional.empty());
+
+    private enum Use {
+      /** People see it as a line in the chat. */
+      SHOWN,
+      /** It changes other messages, and has no line of its own. */
+      CHANGE,
+      /** A change that the readers of a channel may send too. */
+      RESPONSE
+    }
+
+    private static final int SEALED = 3;
+    private static final int LAST_RESERVED = 9;
+
+    private final int number;
+    private final Use use;
+
+    /** Its result is empty if the fields are malformed. */
+    private final Function<Draft, Optional<Content>> parser;
+
+    Type(int number, Use use, Function<Draft, Optional<Content>> parser) {
+      this.number = number;
+      this.use = use;
+      this.parser = parser;
+    }
+
+    /** The type with this {@code msg_type}, or {@link #UNKNOWN}. */
+    public static Type of(int number) {
+      for (Type type : values()) {
+        if (type.number == number) {
+          return type;
+        }
+      }
+      return UNKNOWN;
+    }
+
+    /** The {@code msg_type} of an encrypted record. It tells only whether a text is inside. */
+    @Internal
+    public static int sealed(int inner) {
+      return inner == TEXT.number ? inner : SEALED;
+    }
+
+    /** Whether a {@code msg_type} is reserved for encryption. */
+    @Internal
+    public static boolean isReserved(int number) {
+      return number > TEXT.number && number <= LAST_RESERVED;
+    }
+
+    /** The {@code msg_type}; -1 if the type has none of its own. */
+    public int number() {
+      return number;
+    }
+
+    /** Whether people see it as a message in the chat. Otherwise it is meant for their clients. */
+    public boolean isShown() {
+      return use == Use.SHOWN;
+    }
+
+    /** Whether it changes other messages, as a reaction, an edit and a delete do. */
+    public boolean isChange() {
+      return !isShown();
+    }
+
+    /** Whether somebody who only reads a channel may send it too. */
+    public boolean isResponse() {
+      return use == Use.RESPONSE;
+    }
+  }
+
+  Type type();
+
+  /** The words that the author wrote; empty if there are none. They are not escaped. */
+  default String text() {
+    return "";
+  }
+
+  /** The id of the message that it refers to, which is then quoted; null for none. */
+  default @Nullable Hash refersTo() {
+    return null;
+  }
+
+  /** The ids of the messages that it changes; empty unless it {@link Type#isChange is a change}. */
+  default List<Hash> targets() {
+    return List.of();
+  }
+
+  /** The same change for one other message. Each kind that has {@link #targets} overrides it. */
+  @Internal
+  default Content withTarget(Hash other) {
+    return this;
+  }
+
+  /** How to show its {@link #text}. */
+  default Markup markup() {
+    return Markup.NONE;
+  }
+
+  /** A short description for a list of conversations; may be empty. */
+  default String summary() {
+    return text();
+  }
+
+  /** The words by which a search finds the message. */
+  default String searchText() {
+    return text();
+  }
+
+  /**
+   * Encodes it for sending.
+   *
+   * @throws IllegalArgumentException if it is {@link Unreadable}
+   */
+  Draft toDraft();
+
+  /** Parses the fields of a message. What is malformed becomes {@link Unknown}. */
+  static Content of(Draft fields) {
+    return Type.of(fields.type()).parser.apply(fields).orElseGet(() -> new Unknown(fields));
+  }
+
+  private static Draft draft(Content content, Bytes control) {
+    return new Draft(content.text(), content.type().number(), control);
+  }
+
+  /**
+   * A text, files, or both.
+   *
+   * @param replyTo the id of the message that this one answers, or null
+   * @param files at most {@link Attachment#MAX_FILES}
+   * @param forwarded whether the author took it from another chat
+   * @param timer how long after its signed time it disappears, in whole seconds; zero for never
+   * @param previous null for none
+   */
+  record Text(
+      String text,
+      @Nullable Hash replyTo,
+      List<Attachment> files,
+      Markup markup,
+      boolean forwarded,
+      Duration timer,
+      @Nullable Previous previous)
+      implements Content {
+
+    public Text {
+      Timer.check(timer);
+      if (files.size() > Attachment.MAX_FILES) {
+        throw new Malformed("a message can have at most " + Attachment.MAX_FILES + " files");
+      }
+      files = List.copyOf(files);
+    }
+
+    public Text(String text, @Nullable Hash replyTo, List<Attachment> files) {
+      this(text, replyTo, files, Markup.NONE, false, Duration.ZERO, null);
+    }
+
+    public static Text of(String text) {
+      return new Text(text, null, List.of());
+    }
+
+    /** Without a text and a file it has only items that a newer version may know. */
+    private static Optional<Content> parse(Draft fields) {
+      if (fields.control().isEmpty()) {
+        return Optional.of(of(fields.text()));
+      }
+      List<Attachment> files = Attachment.in(fields.control());
+      if (fields.text().isEmpty() && files.isEmpty()) {
+        return Optional.empty();
+      }
+      ContentItems items = new ContentItems(fields.control());
+      return Optional.of(
+          new Text(
+              fields.text(),
+              items.target().orElse(null),
+              files,
+              items.markup(fields.text()),
+              items.isForwarded(),
+              items.timer().orElse(Duration.ZERO),
+              items.previous().orElse(null)));
+    }
+
+    @Override
+    public Draft toDraft() {
+      ContentItems items = new ContentItems();
+      if (replyTo != null) {
+        items.addTargets(List.of(replyTo));
+      }
+      files.forEach(items::addFile);
+      if (!timer.isZero()) {
+        items.addTimer(timer);
+      }
+      items.addMarkup(text, markup);
+      if (forwarded) {
+        items.addForwarded();
+      }
+      if (previous != null) {
+        items.addPrevious(previous);
+      }
+      return draft(this, items.encode());
+    }
+
+    public Text withText(String newText) {
+      return new Text(newText, replyTo, files, markup, forwarded, timer, previous);
+    }
+
+    public Text withReplyTo(@Nullable Hash newReplyTo) {
+      return new Text(text, newReplyTo, files, markup, forwarded, timer, previous);
+    }
+
+    public Text withFiles(List<Attachment> newFiles) {
+      return new Text(text, replyTo, newFiles, markup, forwarded, timer, previous);
+    }
+
+    public Text withMarkup(Markup newMarkup) {
+      return new Text(text, replyTo, files, newMarkup, forwarded, timer, previous);
+    }
+
+    public Text withForwarded(boolean newForwarded) {
+      return new Text(text, replyTo, files, markup, newForwarded, timer, previous);
+    }
+
+    public Text withTimer(Duration newTimer) {
+      return new Text(text, replyTo, files, markup, forwarded, newTimer, previous);
+    }
+
+    public Text withPrevious(@Nullable Previous newPrevious) {
+      return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious);
+    }
+
+    @Override
+    public Type type() {
+      return Type.TEXT;
+    }
+
+    @Override
+    public @Nullable Hash refersTo() {
+      return replyTo;
+    }
+
+    @Override
+    public String summary() {
+      if (!text.isEmpty() || files.isEmpty()) {
+        return text;
+      }
+      return files.size() == 1 ? files.get(0).label() : "[" + files.size() + " files]";
+    }
+
+    @Override
+    public String searchText() {
+      return files.stream().map(Attachment::name).reduce(text, (all, name) -> all + ' ' + name);
+    }
+  }
+
+  /**
+   * The author's last text in the same chat. With it, readers notice that a message is missing.
+   *
+   * @param ts its signed time, in Unix milliseconds
+   */
+  record Previous(Hash id, long ts) {}
+
+  /**
+   * The author's reaction to a text. It replaces the author's earlier one.
+   *
+   * @param emoji one emoji, or empty to take the reaction back
+   */
+  record Reaction(Hash target, String emoji) implements Content {
+
+    public Reaction {
+      if (!isValid(emoji)) {
+        throw new Malformed("emoji", "must be one emoji");
+      }
+    }
+
+    /** Whether a text is one emoji, or empty. */
+    public static boolean isValid(String emoji) {
+      return emoji.isEmpty() || Emoji.isOne(emoji);
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      return new ContentItems(fields.control())
+          .target()
+          .filter(target -> isValid(fields.text()))
+          .map(target -> new Reaction(target, fields.text()));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets()).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Reaction(other, emoji);
+    }
+
+    @Override
+    public Type type() {
+      return Type.REACTION;
+    }
+
+    @Override
+    public String text() {
+      return emoji;
+    }
+
+    @Override
+    public List<Hash> targets() {
+      return List.of(target);
+    }
+
+    @Override
+    public String searchText() {
+      return "";
+    }
+  }
+
+  /**
+   * New words for a text of the same author.
+   *
+   * @param target the original text, never an earlier edit
+   */
+  record Edit(Hash target, String text, Markup markup) implements Content {
+
+    private static Optional<Content> parse(Draft fields) {
+      ContentItems items = new ContentItems(fields.control());
+      return items
+          .target()
+          .map(target -> new Edit(target, fields.text(), items.markup(fields.text())));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets()).addMarkup(text, markup).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Edit(other, text, markup);
+    }
+
+    @Override
+    public Type type() {
+      return Type.EDIT;
+    }
+
+    @Override
+    public List<Hash> targets() {
+      return List.of(target);
+    }
+  }
+
+  /** Deletes texts for everybody: those of the author or, if an admin sends it, anybody's. */
+  record Delete(List<Hash> targets) implements Content {
+
+    public static final int MAX_TARGETS = 16;
+
+    public Delete {
+      if (targets.isEmpty() || targets.size() > MAX_TARGETS) {
+        throw new Malformed("targets", "must be 1 to " + MAX_TARGETS + " messages");
+      }
+      targets = List.copyOf(targets);
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      List<Hash> targets = new ContentItems(fields.control()).targets();
+      return targets.isEmpty() ? Optional.empty() : Optional.of(new Delete(targets));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Delete(List.of(other));
+    }
+
+    @Override
+    public Type type() {
+      return Type.DELETE;
+    }
+  }
+
+  /**
+   * Sets the time after which new texts in a dialog disappear. A group's timer is in its ops.
+   *
+   * @param duration whole seconds; zero turns the timer off
+   */
+  record Timer(Duration duration) implements Content {
+
+    private static final long MAX_SECONDS = 0xffff_ffffL;
+
+    public Timer {
+      check(duration);
+    }
+
+    private static void check(Duration timer) {
+      if (timer.isNegative() || timer.toNanosPart() != 0 || timer.toSeconds() > MAX_SECONDS) {
+        throw new Malformed("timer", "must be 0 to " + MAX_SECONDS + " whole seconds");
+      }
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      return new ContentItems(fields.control()).timer().map(Timer::new);
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTimer(duration).encode());
+    }
+
+    @Override
+    public Type type() {
+      return Type.TIMER;
+    }
+  }
+
+  /** The author says that another group replaces this one. */
+  record Moved(Hash chat) implements Content {
+
+    private static Optional<Content> parse(Draft fields) {
+      return fields.control().length() == Hash.LENGTH
+          ? Optional.of(new Moved(Hash.of(fields.control().toArray())))
+          : Optional.empty();
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, Bytes.of(chat.toArray()));
+    }
+
+    @Override
+    public Type type() {
+      return Type.MOVED;
+    }
+
+    /** Made from the id, so that the text cannot name another group than the one to follow. */
+    @Override
+    public String text() {
+      return "This group goes on as " + chat;
+    }
+  }
+
+  /** Content of an application or of a newer version, or content that is malformed. */
+  record Unknown(Draft fields) implements Content {
+
+    @Override
+    public Draft toDraft() {
+      return fields.with(Directive.NONE);
+    }
+
+    @Override
+    public Type type() {
+      return Type.UNKNOWN;
+    }
+
+    @Override
+    public String text() {
+      return fields.text();
+    }
+  }
+
+  /** Encrypted content that this device cannot decrypt. */
+  record Unreadable() implements Content {
+
+    @Override
+    public Draft toDraft() {
+      throw new IllegalArgumentException("unreadable content can't be sent");
+    }
+
+    @Override
+    public Type type() {
+      return Type.UNREADABLE;
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package dev.parley.client.content;
+
+import dev.parley.client.content.IdentityBlob.Item;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and writes the items in the control of a message. */
+final class ContentItems {
+
+  private static final int TARGET = 1;
+  private static final int TIMER = 5;
+  private static final int MENTION = 6;
+  private static final int MARKDOWN = 7;
+  private static final int FORWARDED = 8;
+  private static final int PREVIOUS = 10;
+
+  private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
+  private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
+
+  private final List<Item> items;
+
+  ContentItems() {
+    items = new ArrayList<>();
+  }
+
+  ContentItems(Bytes control) {
+    items = Item.all(control);
+  }
+
+  /** The message that a text replies to, or that a reaction or an edit changes. */
+  Optional<Hash> target() {
+    return first(TARGET, Hash.LENGTH).map(ContentItems::hash);
+  }
+
+  List<Hash> targets() {
+    return all(TARGET, Hash.LENGTH, Content.Delete.MAX_TARGETS).stream()
+        .map(ContentItems::hash)
+        .toList();
+  }
+
+  Optional<Duration> timer() {
+    return first(TIMER, Integer.BYTES)
+        .map(in -> Duration.ofSeconds(Integer.toUnsignedLong(in.getInt())));
+  }
+
+  boolean isForwarded() {
+    return first(FORWARDED, 0).isPresent();
+  }
+
+  Optional<Content.Previous> previous() {
+    return first(PREVIOUS, PREVIOUS_BYTES)
+        .map(in -> new Content.Previous(hash(in), in.getLong()))
+        .filter(previous -> previous.ts() >= 0 && previous.ts() <= Hlc.MAX_PHYSICAL_MS);
+  }
+
+  Markup markup(String text) {
+    return new Markup(first(MARKDOWN, 0).isPresent(), mentions(text));
+  }
+
+  /** Drops mentions that are empty, leave the text, cut a character or overlap an earlier one. */
+  private List<Mention> mentions(String text) {
+    List<ByteBuffer> values = all(MENTION, MENTION_BYTES, Markup.MAX_MENTIONS);
+    if (values.isEmpty()) {
+      return List.of();
+    }
+    int[] indexes = indexes(text);
+    List<Mention> mentions = new ArrayList<>();
+    for (ByteBuffer in : values) {
+      int from = Short.toUnsignedInt(in.getShort());
+      int to = from + Short.toUnsignedInt(in.getShort());
+      if (to == from || to >= indexes.length || indexes[from] < 0 || indexes[to] < 0) {
+        continue;
+      }
+      int start = indexes[from];
+      int end = indexes[to];
+      if (mentions.stream().noneMatch(other -> start < other.end() && other.start() < end)) {
+        mentions.add(new Mention(start, end, Address.of(take(in, Address.LENGTH))));
+      }
+    }
+    return mentions;
+  }
+
+  /** For each offset in the UTF-8 of a text, the index in the string; -1 inside a character. */
+  private static int[] indexes(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    int[] indexes = new int[bytes.length + 1];
+    Arrays.fill(indexes, -1);
+    int index = 0;
+    for (int offset = 0; offset < bytes.length; offset++) {
+      if ((bytes[offset] & 0xc0) != 0x80) {
+        indexes[offset] = index;
+        index += (bytes[offset] & 0xff) >= 0xf0 ? 2 : 1;
+      }
+    }
+    indexes[bytes.length] = index;
+    return indexes;
+  }
+
+  /** Only the first item of its type counts, even if it is malformed. */
+  private Optional<ByteBuffer> first(int type, int length) {
+    List<ByteBuffer> values = all(type, length, 1);
+    return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
+  }
+
+  /** Of the first {@code limit} items of a type, the values that have the right length. */
+  private List<ByteBuffer> all(int type, int length, int limit) {
+    List<ByteBuffer> values = new ArrayList<>();
+    int seen = 0;
+    for (Item item : items) {
+      if (item.type() == type && seen++ < limit && item.value().length() == length) {
+        values.add(ByteBuffer.wrap(item.value().view()));
+      }
+    }
+    return values;
+  }
+
+  private static Hash hash(ByteBuffer in) {
+    return Hash.of(take(in, Hash.LENGTH));
+  }
+
+  private static byte[] take(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+
+  ContentItems addTargets(List<Hash> targets) {
+    targets.forEach(target -> items.add(new Item(TARGET, target)));
+    return this;
+  }
+
+  void addFile(Attachment file) {
+    items.addAll(Item.all(file.toControl()));
+  }
+
+  ContentItems addTimer(Duration timer) {
+    add(TIMER, ByteBuffer.allocate(Integer.BYTES).putInt((int) timer.toSeconds()));
+    return this;
+  }
+
+  ContentItems addMarkup(String text, Markup markup) {
+    markup.mentions().stream()
+        .limit(Markup.MAX_MENTIONS)
+        .forEach(mention -> addMention(text, mention));
+    if (markup.markdown()) {
+      items.add(new Item(MARKDOWN, Bytes.EMPTY));
+    }
+    return this;
+  }
+
+  private void addMention(String text, Mention mention) {
+    if (mention.end() > text.length()) {
+      throw new IllegalArgumentException("a mention must be inside the text");
+    }
+    ByteBuffer out = ByteBuffer.allocate(MENTION_BYTES);
+    out.putShort(utf8Length(text.substring(0, mention.start())));
+    out.putShort(utf8Length(text.substring(mention.start(), mention.end())));
+    add(MENTION, out.put(mention.user().view()));
+  }
+
+  private static short utf8Length(String text) {
+    return (short) text.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  void addForwarded() {
+    items.add(new Item(FORWARDED, Bytes.EMPTY));
+  }
+
+  void addPrevious(Content.Previous previous) {
+    add(
+        PREVIOUS,
+        ByteBuffer.allocate(PREVIOUS_BYTES).put(previous.id().view()).putLong(previous.ts()));
+  }
+
+  private void add(int type, ByteBuffer value) {
+    items.add(new Item(type, Bytes.of(value.array())));
+  }
+
+  Bytes encode() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    items.forEach(item -> out.writeBytes(item.encode().view()));
+    return Bytes.of(out.toByteArray());
+  }
+}

@@ -1,0 +1,212 @@
+package dev.parley.client.content;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
+import dev.parley.base.VisibleCharacters;
+import dev.parley.client.media.ProfilePicture;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Limits;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The format of an identity's content, shared by all clients: the user's public key for encrypted
+ * messages, and items such as the name and the picture. A client keeps unknown items when it
+ * publishes a new identity.
+ */
+public record IdentityBlob(List<Item> items) {
+
+  /** The length of an X-Wing public key. */
+  public static final int KEY_BYTES = 1_216;
+
+  public static final int NAME_BYTES = 64;
+
+  static final int NAME = 1;
+  private static final int PICTURE = 2;
+  private static final int KEY = 128;
+
+  private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
+  private static final int FORM = 3;
+
+  /**
+   * Earlier forms have a key of another kind here. Their number is the size of an item's length.
+   */
+  private static final int EARLIER_KEY_BYTES = 36;
+
+  /** The identity of a user who has neither a key nor a name. */
+  public static final IdentityBlob EMPTY = new IdentityBlob(List.of());
+
+  /**
+   * A typed value in an identity.
+   *
+   * @param type below 128 for applications, 1 is the name, 2 the picture; 128 is the public key
+   */
+  public record Item(int type, Bytes value) {
+
+    public Item {
+      if (type < 0 || type > 255 || value.length() > 0xffff) {
+        throw new Malformed("item", "must have a type up to 255 and a length up to 65535");
+      }
+    }
+
+    private int length() {
+      return 2 + value.length();
+    }
+
+    /** Reads consecutive items. An incomplete item at the end is ignored. */
+    public static List<Item> all(Bytes encoded) {
+      return all(ByteBuffer.wrap(encoded.view()), 1);
+    }
+
+    private static List<Item> all(ByteBuffer in, int lengthBytes) {
+      List<Item> items = new ArrayList<>();
+      while (in.remaining() > lengthBytes) {
+        int type = Byte.toUnsignedInt(in.get());
+        int length = lengthBytes == 1 ? Byte.toUnsignedInt(in.get()) : in.getChar();
+        if (length > in.remaining()) {
+          break;
+        }
+        items.add(new Item(type, read(in, length)));
+      }
+      return items;
+    }
+
+    /** The short form, with a length of one byte. */
+    public Bytes encode() {
+      if (value.length() > 255) {
+        throw new Malformed("item", "must have a length up to 255");
+      }
+      ByteBuffer out = ByteBuffer.allocate(length());
+      return Bytes.of(out.put((byte) type).put((byte) value.length()).put(value.view()).array());
+    }
+  }
+
+  public IdentityBlob {
+    items = List.copyOf(items);
+  }
+
+  /** Reads a blob; empty if it has another format. An incomplete item at the end is ignored. */
+  public static Optional<IdentityBlob> parse(Bytes blob) {
+    ByteBuffer in = ByteBuffer.wrap(blob.view());
+    if (form(blob) == FORM) {
+      return Optional.of(new IdentityBlob(Item.all(in.position(PREFIX.length + 1), 2)));
+    } else if (!isEarlierForm(blob)) {
+      return Optional.empty();
+    }
+    List<Item> items = Item.all(in.position(PREFIX.length + 1 + EARLIER_KEY_BYTES), form(blob));
+    return Optional.of(new IdentityBlob(items.stream().filter(item -> item.type() < KEY).toList()));
+  }
+
+  /** Whether an earlier version has written a blob. Its name and picture count, but not its key. */
+  public static boolean isEarlierForm(Bytes blob) {
+    return (form(blob) == 1 || form(blob) == 2)
+        && blob.length() > PREFIX.length + EARLIER_KEY_BYTES;
+  }
+
+  private static int form(Bytes blob) {
+    return blob.length() > PREFIX.length && blob.at(0) == PREFIX[0] && blob.at(1) == PREFIX[1]
+        ? blob.at(PREFIX.length)
+        : 0;
+  }
+
+  private static Bytes read(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return Bytes.of(bytes);
+  }
+
+  public Bytes encode() {
+    ByteBuffer out =
+        ByteBuffer.allocate(
+            PREFIX.length + 1 + items.stream().mapToInt(item -> 3 + item.value().length()).sum());
+    out.put(PREFIX).put((byte) FORM);
+    items.forEach(
+        item ->
+            out.put((byte) item.type())
+                .putChar((char) item.value().length())
+                .put(item.value().view()));
+    return Bytes.of(out.array());
+  }
+
+  /** The public key to which others encrypt; empty if there is none of the right length. */
+  public Optional<Bytes> key() {
+    return item(KEY).filter(key -> key.length() == KEY_BYTES);
+  }
+
+  public IdentityBlob withKey(Bytes publicKey) {
+    return withItem(KEY, publicKey);
+  }
+
+  /** The value of the first item of a type. */
+  public Optional<Bytes> item(int type) {
+    return items.stream().filter(item -> item.type() == type).map(Item::value).findFirst();
+  }
+
+  /**
+   * Replaces the items of a type.
+   *
+   * @param value empty to remove them
+   */
+  public IdentityBlob withItem(int type, Bytes value) {
+    List<Item> changed = new ArrayList<>(items);
+    changed.removeIf(item -> item.type() == type);
+    if (!value.isEmpty()) {
+      changed.add(new Item(type, value));
+    }
+    IdentityBlob blob = new IdentityBlob(changed);
+    if (blob.encode().length() > Limits.BLOB_BYTES) {
+      throw new Malformed("identity", "must have at most " + Limits.BLOB_BYTES + " bytes");
+    }
+    return blob;
+  }
+
+  /** Only a valid name. */
+  public IdentityBlob brief() {
+    return EMPTY.withName(name().orElse(""));
+  }
+
+  /** The user's picture; empty if there is none, or if it is no {@link ProfilePicture}. */
+  public Optional<byte[]> picture() {
+    return item(PICTURE).flatMap(ProfilePicture::read);
+  }
+
+  /** Gives the user another picture; an empty file removes it. */
+  public IdentityBlob withPicture(byte[] file) {
+    return withItem(PICTURE, ProfilePicture.prepare(file));
+  }
+
+  /**
+   * The name that the user has chosen; empty if it has control or invisible characters. A name
+   * proves nothing: anybody can choose the same one.
+   */
+  public Optional<String> name() {
+    return item(NAME).flatMap(IdentityBlob::readName);
+  }
+
+  private static Optional<String> readName(Bytes value) {
+    try {
+      String name = Utf8.decode(value.view(), 0, value.length(), "name");
+      return value.equals(nameItem(name)) ? Optional.of(name) : Optional.empty();
+    } catch (Malformed e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Gives the user another name; an empty one removes it. */
+  public IdentityBlob withName(String name) {
+    return withItem(NAME, name.isBlank() ? Bytes.EMPTY : nameItem(name));
+  }
+
+  private static Bytes nameItem(String name) {
+    Bytes value = Bytes.of(Utf8.encode(name.strip(), "name"));
+    if (value.isEmpty() || value.length() > NAME_BYTES) {
+      throw new Malformed("name", "must be at most " + NAME_BYTES + " bytes of UTF-8");
+    }
+    if (!name.codePoints().allMatch(VisibleCharacters::contains)) {
+      throw new Malformed("name", "must not contain control characters or invisible ones");
+    }
+    return value;
+  }
+}

@@ -1,0 +1,30 @@
+package dev.parley.client.content;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A part of a text that names a user. Readers show their own name for the user in its place.
+ *
+ * @param start the index in the string at which it begins
+ * @param end the index after its last character
+ * @param user {@link #ALL} for everybody in the group
+ */
+@Stable
+@NullMarked
+public record Mention(int start, int end, Address user) {
+
+  /** The address of {@code @all}. It counts only if an admin wrote it. */
+  public static final Address ALL = Address.of(new byte[Address.LENGTH]);
+
+  public Mention {
+    if (start < 0 || end <= start) {
+      throw new IllegalArgumentException("a mention must cover at least one character");
+    }
+  }
+
+  public boolean isAll() {
+    return user.equals(ALL);
+  }
+}

@@ -1,0 +1,2 @@
+/** What messages and identities say, and how that is encoded. */
+package dev.parley.client.content;

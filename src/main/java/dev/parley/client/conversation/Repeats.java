@@ -1,0 +1,83 @@
+package dev.parley.client.conversation;
+
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.IdentityBlob.Item;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Message;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A text that had to be signed again is a repeat. It names its first attempt, which a node may have
+ * stored too, so that readers show only one of them.
+ */
+public final class Repeats {
+
+  private static final int ITEM = 9;
+  private static final int ITEM_BYTES = Hash.LENGTH + Long.BYTES;
+
+  private Repeats() {}
+
+  /** What a repeat says about its first attempt. With the author, that gives the attempt's id. */
+  public record Attempt(Hash digest, long ts) {
+
+    public static Attempt of(Message record) {
+      return new Attempt(record.digest(), record.signed().originTs());
+    }
+
+    public Hash id(Address author) {
+      return Ids.message(author, ts, digest);
+    }
+  }
+
+  /** A text that names its first attempt. */
+  public static Draft naming(Attempt first, Draft text) {
+    byte[] value =
+        ByteBuffer.allocate(ITEM_BYTES).put(first.digest.view()).putLong(first.ts).array();
+    byte[] item = new Item(ITEM, Bytes.of(value)).encode().view();
+    byte[] control =
+        ByteBuffer.allocate(text.control().length() + item.length)
+            .put(text.control().view())
+            .put(item)
+            .array();
+    return new Draft(text.text(), text.type(), Bytes.of(control), text.directive());
+  }
+
+  /**
+   * The id of a repeat's first attempt; null for other messages. It derives from the author, so
+   * nobody can name the message of another.
+   *
+   * @param message after decryption
+   */
+  public static Hash firstAttemptOf(Message message) {
+    List<Item> items =
+        message.type() == Content.Type.TEXT.number() ? Item.all(message.control()) : List.of();
+    return items.stream()
+        .filter(item -> item.type() == ITEM)
+        .findFirst()
+        .map(item -> item.value().view())
+        .filter(value -> value.length == ITEM_BYTES)
+        .map(
+            value ->
+                new Attempt(
+                    Hash.of(Arrays.copyOf(value, Hash.LENGTH)),
+                    ByteBuffer.wrap(value).getLong(Hash.LENGTH)))
+        .map(first -> first.id(message.author()))
+        .orElse(null);
+  }
+
+  /** Whether two readable texts are equal but for what can change between two attempts. */
+  public static boolean saySame(Posted one, Posted other) {
+    return wordsOf(one).equals(wordsOf(other));
+  }
+
+  private static Content wordsOf(Posted text) {
+    return ((Content.Text) text.content()).withTimer(Duration.ZERO).withPrevious(null);
+  }
+}

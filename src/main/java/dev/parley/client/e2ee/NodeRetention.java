@@ -1,0 +1,38 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.ParleyClient;
+import dev.parley.protocol.Hlc;
+import java.time.Duration;
+
+/** How long the node keeps messages, and so grants and key requests. Thread-safe. */
+final class NodeRetention {
+
+  private static final long FRESH_MS = Duration.ofHours(6).toMillis();
+
+  private final ParleyClient client;
+
+  /** While the node has not said it, this is for ever, so that no key is deleted. */
+  private volatile long keptMs = Long.MAX_VALUE;
+
+  private volatile long askedMs;
+
+  NodeRetention(ParleyClient client) {
+    this.client = client;
+  }
+
+  /** In milliseconds. It asks the node a few times a day. */
+  long find() {
+    if (Math.abs(client.nowMs() - askedMs) < FRESH_MS) {
+      return keptMs;
+    }
+    // A node leaves the days out while it does not know them, and 0 stands for no limit.
+    if (await(client.status()).getValue("message_days") instanceof Number days) {
+      boolean isForEver = days.longValue() <= 0 || days.longValue() > Integer.MAX_VALUE;
+      keptMs = isForEver ? Long.MAX_VALUE : days.longValue() * Hlc.DAY_MS;
+    }
+    askedMs = client.nowMs();
+    return keptMs;
+  }
+}

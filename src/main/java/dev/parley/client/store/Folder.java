@@ -1,0 +1,121 @@
+package dev.parley.client.store;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.protocol.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Documents of one kind. A document is an encrypted value that is read and written as a whole. */
+final class Folder {
+
+  private static final int MAX_DOCUMENT_BYTES = 64 * 1024 * 1024;
+
+  private final DeviceDatabase database;
+  private final Bytes name;
+  private final long tag;
+  private final long maxBytes;
+
+  /** A folder from which nothing is evicted. */
+  Folder(DeviceDatabase database, String name) {
+    this(database, name, Long.MAX_VALUE);
+  }
+
+  /**
+   * @param maxBytes above it, the largest documents are deleted. So a stranger's huge one evicts no
+   *     others.
+   */
+  Folder(DeviceDatabase database, String name, long maxBytes) {
+    this.database = database;
+    this.name = utf8(name);
+    this.tag = database.cipher.tag(this.name);
+    this.maxBytes = maxBytes;
+  }
+
+  /** Empty if there is no such document. */
+  Bytes get(Bytes key) {
+    List<Bytes> found =
+        database.query(
+            "SELECT id, content FROM documents WHERE id = ?",
+            this::open,
+            database.cipher.tag(name, key));
+    return found.isEmpty() ? Bytes.EMPTY : found.get(0);
+  }
+
+  List<Bytes> all() {
+    return database.query("SELECT id, content FROM documents WHERE folder = ?", this::open, tag);
+  }
+
+  private Bytes open(ResultSet row) throws SQLException {
+    try {
+      return Bytes.of(database.cipher.open(row.getLong(1), row.getBytes(2)));
+    } catch (Malformed e) {
+      throw database.damaged(e);
+    }
+  }
+
+  /** Changes a document atomically, and returns it. An empty one is deleted. */
+  Bytes update(Bytes key, UnaryOperator<Bytes> change) {
+    return database.write(
+        () -> {
+          Bytes before = get(key);
+          Bytes after = change.apply(before);
+          if (!after.equals(before)) {
+            put(database.cipher.tag(name, key), after);
+          }
+          return after;
+        });
+  }
+
+  private void put(long id, Bytes content) {
+    if (content.isEmpty()) {
+      database.update("DELETE FROM documents WHERE id = ?", id);
+      return;
+    } else if (content.length() > MAX_DOCUMENT_BYTES) {
+      throw new Malformed("a part of " + database + " would be too large, and was not changed");
+    }
+    database.update(
+        "REPLACE INTO documents VALUES (?, ?, ?)",
+        id,
+        tag,
+        database.cipher.seal(id, content.view()));
+    while (maxBytes < Long.MAX_VALUE
+        && database.number("SELECT sum(length(content)) FROM documents WHERE folder = ?", tag)
+            > maxBytes) {
+      database.update(
+          "DELETE FROM documents WHERE id = (SELECT id FROM documents WHERE folder = ? ORDER BY length(content) DESC)",
+          tag);
+    }
+  }
+
+  void clear() {
+    database.update("DELETE FROM documents WHERE folder = ?", tag);
+  }
+
+  /** One document, whose children are further documents of this folder. */
+  DeviceStore document(String path) {
+    return new DeviceStore() {
+      @Override
+      public Bytes read() {
+        return get(utf8(path));
+      }
+
+      @Override
+      public Bytes update(UnaryOperator<Bytes> change) {
+        return Folder.this.update(utf8(path), change);
+      }
+
+      @Override
+      public DeviceStore child(String child) {
+        return document(path + "/" + child);
+      }
+    };
+  }
+
+  private static Bytes utf8(String text) {
+    return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,471 @@
+package dev.parley.client.store;
+
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.MessageView;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.store.StoredMessage.Kind;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * The messages of all chats. What is stored does not depend on the order of arrival: it keeps every
+ * message, whoever wrote it, and readers decide what to show.
+ *
+ * <p>It erases a text that is deleted or whose timer runs out, with its edits and reactions, and
+ * never stores it again. Only its id, author and times stay.
+ */
+public final class History {
+
+  private static final int BATCH = 500;
+  private static final long MAX_AHEAD_MS = Duration.ofDays(30).toMillis();
+
+  /** Among how many of the newest messages of a kind it looks for one that counts. */
+  private static final int NEWEST = 64;
+
+  private final DeviceDatabase database;
+  private final MessageTable rows;
+  private final SignedCopies signed;
+  private final long maxBytes;
+
+  History(DeviceDatabase database, Inventory inventory, SignedCopies signed, long maxBytes) {
+    this.database = database;
+    this.rows = new MessageTable(database, inventory);
+    this.signed = signed;
+    this.maxBytes = maxBytes;
+  }
+
+  /** A message that is dated far ahead would stay the newest one of its chat. */
+  public static boolean mayKeep(long hlc, long nowMs) {
+    return Hlc.physicalMs(hlc) <= nowMs + MAX_AHEAD_MS;
+  }
+
+  /**
+   * Adds messages of one chat in one transaction, and erases what they delete. Adding a message
+   * twice changes nothing but its stamp.
+   *
+   * @return whether anything has changed
+   */
+  public boolean add(Collection<StoredMessage> messages, ChatFacts facts, long nowMs) {
+    return database.write(
+        () -> {
+          boolean hasChanged = false;
+          for (StoredMessage message : messages) {
+            hasChanged |= add(message, facts, nowMs);
+          }
+          while (hasChanged && database.size() > maxBytes && rows.evict()) {
+            // Each round frees some rows.
+          }
+          return hasChanged;
+        });
+  }
+
+  private boolean add(StoredMessage arrived, ChatFacts facts, long nowMs) {
+    StoredMessage known = rows.get(arrived.chat(), arrived.id());
+    StoredMessage message = known == null ? arrived : known.mergedWith(arrived);
+    if (message != known) {
+      rows.put(message);
+      if (message.kind() == Kind.KEY_REQUEST) {
+        // A user's newest request stands.
+        rows.newest(message.chat(), Kind.KEY_REQUEST, message.posted().author(), NEWEST).stream()
+            .skip(1)
+            .forEach(rows::remove);
+      }
+    }
+    eraseIfDue(message, facts, nowMs);
+    for (Hash target : message.posted().content().targets()) {
+      StoredMessage changed = anyAttempt(message.chat(), target);
+      if (changed == null) {
+        removeDeletedEdits(message, target);
+      } else if (message.posted().content() instanceof Content.Delete
+          || !changed.posted().isText()) {
+        eraseIfDue(changed, facts, nowMs);
+      } else if (withAttempts(changed).posted().erased() != null) {
+        remove(message);
+      }
+    }
+    return message != known;
+  }
+
+  /** The device may never get a text that was deleted, and its edits have its words too. */
+  private void removeDeletedEdits(StoredMessage change, Hash target) {
+    Address author = change.posted().author();
+    if (change.posted().content() instanceof Content.Reaction) {
+      return;
+    }
+    List<Content> latest =
+        changesOf(change.chat(), target).stream()
+            .filter(one -> one.author().equals(author))
+            .map(Posted::content)
+            .toList();
+    if (latest.stream().anyMatch(Content.Delete.class::isInstance)
+        && latest.stream().anyMatch(Content.Edit.class::isInstance)) {
+      rows.changes(change.chat(), target, author).stream()
+          .filter(one -> one.posted().content() instanceof Content.Edit)
+          .forEach(this::remove);
+    }
+  }
+
+  /** Erases a message if the rules say so. Otherwise it notes when to look at it again. */
+  private void eraseIfDue(StoredMessage row, ChatFacts facts, long nowMs) {
+    FullMessage message = load(row);
+    Posted posted = message.posted();
+    if (!posted.isText()) {
+      boolean isErased =
+          message.changes().stream()
+              .anyMatch(change -> change.erases() && change.author().equals(posted.author()));
+      long until = posted.directive().until();
+      if (isErased && posted.directive().isErasable() || until != 0 && until <= nowMs) {
+        remove(row);
+      } else {
+        rows.setDue(row, until);
+      }
+      return;
+    }
+    MessageView view = message.view(facts, nowMs);
+    if (view.erased() != null) {
+      erase(message, view.erased());
+      return;
+    }
+    // A delete may begin to count when the ops arrive that make its author an admin.
+    long dueMs =
+        LongStream.concat(
+                LongStream.of(view.eraseAt()),
+                message.changes().stream()
+                    .filter(change -> change.content() instanceof Content.Delete)
+                    .mapToLong(delete -> delete.receivedAt() + MessageView.ADMIN_DELAY.toMillis()))
+            .filter(time -> time > nowMs)
+            .min()
+            .orElse(0);
+    message.attempts().forEach(attempt -> rows.setDue(attempt, dueMs));
+  }
+
+  private void erase(FullMessage message, Posted.Erased rest) {
+    for (StoredMessage attempt : message.attempts()) {
+      if (attempt.posted().erased() == null) {
+        rows.put(attempt.erase(rest));
+      }
+      rows.setDue(attempt, 0);
+      signed.remove(attempt.read().message());
+    }
+    removeEditsAndReactions(message);
+  }
+
+  private void removeEditsAndReactions(FullMessage message) {
+    for (Hash id : message.ids()) {
+      rows.changes(message.attempts().get(0).chat(), id, null).stream()
+          .filter(change -> !(change.posted().content() instanceof Content.Delete))
+          .forEach(this::remove);
+    }
+  }
+
+  private void remove(StoredMessage message) {
+    rows.remove(message);
+    signed.remove(message.read().message());
+  }
+
+  /** Erases the messages whose timer has run out, and whatever else needs no word from a node. */
+  public void eraseExpired(Address self, long nowMs) {
+
+    signed.removeExpired(nowMs);
+    eraseDue(row -> !awaitsAdmins(row, nowMs), ChatFacts.ofGroup(self, null, user -> false), nowMs);
+  }
+
+  /** The groups with a delete that is final now, if its author is still an admin. */
+  public List<Hash> groupsToCheck(long nowMs) {
+    return database.read(
+        () ->
+            rows.due(nowMs).stream()
+                .filter(row -> awaitsAdmins(row, nowMs))
+                .map(StoredMessage::chat)
+                .distinct()
+                .toList());
+  }
+
+  /** Erases the messages of one of the {@link #groupsToCheck} that its admins have deleted. */
+  public void eraseHidden(Hash group, ChatFacts current, long nowMs) {
+    eraseDue(row -> row.chat().equals(group), current, nowMs);
+  }
+
+  private boolean awaitsAdmins(StoredMessage due, long nowMs) {
+    return due.posted().isText()
+        && due.read().message().kind() != ChatKind.DM
+        && !load(due).posted().hasDisappeared(nowMs);
+  }
+
+  private void eraseDue(Predicate<StoredMessage> which, ChatFacts facts, long nowMs) {
+    Supplier<List<StoredMessage>> due = () -> rows.due(nowMs).stream().filter(which).toList();
+    if (!database.read(due).isEmpty()) {
+      database.change(() -> due.get().forEach(row -> eraseIfDue(row, facts, nowMs)));
+    }
+  }
+
+  /** Erases what the user has deleted with a chat, on any device. */
+  public void eraseDeleted(Recipient with, Address self, SharedSettings settings) {
+    Hash chat = with.chat(self);
+    Position end = new Position(settings.deletedUpTo(with), -1).next();
+    database.change(
+        () -> {
+          settings.deletedStamps(with).stream()
+              .flatMap(stamp -> rows.withStamp(chat, stamp).stream())
+              .filter(row -> settings.isDeleted(with, row.posted().hlc(), row.posted().author()))
+              .forEach(this::removeWithChanges);
+          for (List<StoredMessage> some;
+              !(some = rows.list(chat, Kind.CHANGE, Position.START, end, true, BATCH))
+                  .isEmpty(); ) {
+            some.forEach(this::removeWithChanges);
+          }
+        });
+  }
+
+  private void removeWithChanges(StoredMessage row) {
+    removeEditsAndReactions(withAttempts(row));
+    remove(row);
+  }
+
+  /** The message with an id, which may be that of any of its attempts. Null if there is none. */
+  public FullMessage find(Hash chat, Hash id) {
+    return database.read(
+        () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::load).orElse(null));
+  }
+
+  /** Whether the device has a message, also an unreadable or erased one. */
+  public boolean has(Hash chat, Hash id) {
+    return had(chat, id, Long.MAX_VALUE);
+  }
+
+  /** Whether it had the message already at a {@link #lastArrival}. */
+  public boolean had(Hash chat, Hash id, long arrival) {
+    return rows.had(chat, id, arrival);
+  }
+
+  private StoredMessage anyAttempt(Hash chat, Hash id) {
+    StoredMessage row = rows.get(chat, id);
+    return row != null ? row : rows.repeatsOf(chat, id).stream().findFirst().orElse(null);
+  }
+
+  /** The changes of a message that the device may lack. */
+  public List<Posted> changesOf(Hash chat, Hash id) {
+    return rows.hasChanges(chat, id)
+        ? rows.latestChanges(chat, id).stream().map(StoredMessage::posted).toList()
+        : List.of();
+  }
+
+  /**
+   * The ids of all edits by which a message's author has changed it. The replaced ones have its
+   * words too.
+   */
+  public List<Hash> editsOf(Hash chat, FullMessage message) {
+    return message.ids().stream()
+        .flatMap(id -> rows.changes(chat, id, message.posted().author()).stream())
+        .filter(change -> change.posted().content() instanceof Content.Edit)
+        .map(StoredMessage::id)
+        .toList();
+  }
+
+  private FullMessage withAttempts(StoredMessage row) {
+    Hash first = Objects.requireNonNullElse(row.firstAttempt(), row.id());
+    List<StoredMessage> repeats =
+        row.posted().isText() ? rows.repeatsOf(row.chat(), first) : List.of();
+    if (repeats.isEmpty()) {
+      return new FullMessage(row.posted(), List.of(row), List.of());
+    }
+    Map<Hash, StoredMessage> candidates = new HashMap<>();
+    Stream.concat(repeats.stream(), Stream.of(row)).forEach(one -> candidates.put(one.id(), one));
+    StoredMessage named = rows.get(row.chat(), first);
+    if (named != null && (named.firstAttempt() != null || !named.posted().isText())) {
+      // Only a text that is no repeat can be a first attempt.
+      return new FullMessage(row.posted(), List.of(row), List.of());
+    } else if (named != null) {
+      candidates.put(first, named);
+    }
+    return FullMessage.of(row, first, List.copyOf(candidates.values()));
+  }
+
+  private FullMessage load(StoredMessage row) {
+    FullMessage message = withAttempts(row);
+    Hash id = message.posted().id();
+    List<Posted> changes =
+        message.ids().stream()
+            .flatMap(
+                one ->
+                    changesOf(row.chat(), one).stream()
+                        .map(change -> one.equals(id) ? change : change.aimedAt(id)))
+            .toList();
+    return new FullMessage(message.posted(), message.attempts(), changes);
+  }
+
+  /** Which messages a {@link #scan} visits, and in which order. */
+  public record Range(Position from, Position before, boolean oldestFirst) {
+
+    public static final Range NEWEST_FIRST = new Range(Position.START, Position.END, false);
+    public static final Range OLDEST_FIRST = new Range(Position.START, Position.END, true);
+
+    public static Range of(MessageFilter filter) {
+      Position from = Position.atTime(filter.fromMs());
+      Position before =
+          filter.toMs() == Long.MAX_VALUE ? Position.END : Position.atTime(filter.toMs() + 1);
+      if (filter.after() == null) {
+        return new Range(from, before, filter.oldestFirst());
+      }
+      return filter.oldestFirst()
+          ? new Range(from.orLater(Position.after(filter.after())), before, true)
+          : new Range(from, before.orEarlier(Position.before(filter.after())), false);
+    }
+
+    private Range after(Position visited) {
+      return oldestFirst
+          ? new Range(visited.next(), before, true)
+          : new Range(from, visited, false);
+    }
+  }
+
+  /**
+   * The messages of a range that are no changes, each text once. The stream reads them in growing
+   * batches while it is consumed, and holds no lock in between.
+   *
+   * @param chat null for all chats
+   */
+  public Stream<FullMessage> scan(Hash chat, Range range) {
+    return scan(chat, range, row -> true);
+  }
+
+  /**
+   * The same for a search: it leaves out the unchanged messages that fail a test, which is faster.
+   */
+  public Stream<FullMessage> scan(Hash chat, Range range, Predicate<StoredMessage> mayMatch) {
+    Iterator<FullMessage> messages =
+        new Iterator<>() {
+          private final Queue<FullMessage> batch = new ArrayDeque<>();
+          private Range rest = range;
+          private int size = 8;
+
+          @Override
+          public boolean hasNext() {
+            while (batch.isEmpty() && rest != null) {
+              rest = database.read(() -> readBatch(chat, rest, size, mayMatch, batch));
+              size = Math.min(BATCH, 4 * size);
+            }
+            return !batch.isEmpty();
+          }
+
+          @Override
+          public FullMessage next() {
+            return batch.remove();
+          }
+        };
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(messages, Spliterator.ORDERED), false);
+  }
+
+  /** Returns the rest of the range; null at its end. */
+  private Range readBatch(
+      Hash chat,
+      Range range,
+      int size,
+      Predicate<StoredMessage> mayMatch,
+      Queue<FullMessage> into) {
+    List<StoredMessage> found =
+        chat == null
+            ? rows.list(Kind.CONTROL, range.from, range.before, range.oldestFirst, size)
+            : rows.list(chat, Kind.CONTROL, range.from, range.before, range.oldestFirst, size);
+    for (StoredMessage row : found) {
+      if (mayMatch.test(row)
+          || rows.hasChanges(row.chat(), row.id())
+          || row.firstAttempt() != null) {
+        FullMessage message = load(row);
+        if (message.attempts().get(0).id().equals(row.id())) {
+          into.add(message);
+        }
+      }
+    }
+    return found.isEmpty() ? null : range.after(found.get(found.size() - 1).position());
+  }
+
+  /** The rows that make a message: its attempts, and their latest changes. */
+  public List<StoredMessage> rowsOf(FullMessage message) {
+    Hash chat = message.attempts().get(0).chat();
+    return Stream.concat(
+            message.attempts().stream(),
+            message.changes().stream().map(change -> rows.get(chat, change.id())))
+        .filter(Objects::nonNull)
+        .sorted(Comparator.comparing(StoredMessage::position))
+        .toList();
+  }
+
+  /** The newest messages that set the timer of a dialog. */
+  public List<Posted> timers(Hash chat) {
+    return rows.newest(chat, Kind.TIMER, null, NEWEST).stream().map(StoredMessage::posted).toList();
+  }
+
+  /** An author's newest text that does not disappear. */
+  public Optional<Posted> lastLastingText(Hash chat, Address author) {
+    return Stream.of(1, NEWEST)
+        .flatMap(limit -> rows.newest(chat, Kind.SHOWN, author, limit).stream())
+        .map(StoredMessage::posted)
+        .filter(one -> one.isText() && !one.hasDisappeared(Long.MAX_VALUE))
+        .findFirst();
+  }
+
+  /** The undecrypted messages and the key requests before a position, the newest first. */
+  public List<StoredMessage> needingKeys(Hash chat, Position before) {
+    return rows.needingKeys(chat, before, BATCH);
+  }
+
+  /** The late texts that the user has not seen yet. */
+  public List<FullMessage> unseen(Hash chat) {
+    return database.read(
+        () ->
+            rows.unseen(chat, BATCH).stream()
+                .map(this::load)
+                .filter(one -> one.attempts().stream().allMatch(StoredMessage::isLate))
+                .toList());
+  }
+
+  public void markSeen(Hash chat) {
+    rows.markSeen(chat);
+  }
+
+  /** Whether the node has lost one of the user's messages, and refuses to take it back. */
+  public boolean isUndelivered(FullMessage own) {
+    return own.attempts().stream().allMatch(attempt -> signed.isRefused(attempt.read().message()));
+  }
+
+  /** A number that grows with each message that is stored. */
+  public long lastArrival() {
+    return rows.lastArrival();
+  }
+
+  /** The highest stamp of all stored messages; 0 if there are none. */
+  public long newestStamp() {
+    return rows.newestStamp();
+  }
+
+  /** The next of the messages that were stored after a {@link #lastArrival}, the oldest first. */
+  public List<StoredMessage> arrivedAfter(long arrival, Position from) {
+    return rows.arrivedAfter(arrival, from, BATCH);
+  }
+}

@@ -1,0 +1,281 @@
+package dev.parley.client.store;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.store.StoredMessage.Kind;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** The rows of messages, and the queries that find them. {@link History} knows what they mean. */
+final class MessageTable {
+
+  /** How many changes of one kind by one author are read for a message, the newest ones. */
+  private static final int CHANGES_PER_SLOT = 8;
+
+  private static final int MAX_REPEATS = 16;
+  private static final int EVICTED_AT_ONCE = 200;
+
+  private static final String SELECT = "SELECT chat, id, stamp, prefix, content FROM messages ";
+  private static final String IN_RANGE = "(stamp, prefix) >= (?, ?) AND (stamp, prefix) < (?, ?) ";
+  private static final String NEWEST_FIRST = "ORDER BY stamp DESC, prefix DESC LIMIT ?";
+
+  private final DeviceDatabase database;
+  private final RowCipher cipher;
+  private final Inventory inventory;
+
+  MessageTable(DeviceDatabase database, Inventory inventory) {
+    this.database = database;
+    this.cipher = database.cipher;
+    this.inventory = inventory;
+  }
+
+  /** Null if there is none. */
+  StoredMessage get(Hash chat, Hash id) {
+    return select("WHERE id = ?", cipher.tag(chat, id)).stream().findFirst().orElse(null);
+  }
+
+  /** Whether a message with this id, or a repeat of it, was stored up to a {@link #lastArrival}. */
+  boolean had(Hash chat, Hash id, long arrival) {
+    return 1
+        == database.number(
+            "SELECT 1 FROM messages WHERE (id = ?1 OR first_attempt = ?1) AND +arrival <= ?2 LIMIT 1",
+            cipher.tag(chat, id),
+            arrival);
+  }
+
+  /** The texts that name a first attempt. */
+  List<StoredMessage> repeatsOf(Hash chat, Hash first) {
+    return select(
+        "WHERE first_attempt = ? ORDER BY stamp LIMIT ?", cipher.tag(chat, first), MAX_REPEATS);
+  }
+
+  /** The changes that can decide how a message is shown. A flood of them costs no decryption. */
+  List<StoredMessage> latestChanges(Hash chat, Hash target) {
+    return select(
+        """
+        WHERE id IN (SELECT id FROM (
+          SELECT id, row_number() OVER (PARTITION BY slot ORDER BY stamp DESC) AS rank
+          FROM changes JOIN messages USING (id) WHERE target = ?) WHERE rank <= ?)""",
+        cipher.tag(chat, target),
+        CHANGES_PER_SLOT);
+  }
+
+  /** The changes of a message by one author, or by all if that is null. */
+  List<StoredMessage> changes(Hash chat, Hash target, Address author) {
+    return select(
+        "WHERE id IN (SELECT id FROM changes WHERE target = ?) AND author = coalesce(?, author)",
+        cipher.tag(chat, target),
+        author == null ? null : cipher.tag(chat, author));
+  }
+
+  boolean hasChanges(Hash chat, Hash target) {
+    return 1
+        == database.number(
+            "SELECT 1 FROM changes WHERE target = ? LIMIT 1", cipher.tag(chat, target));
+  }
+
+  /** Messages of a chat up to a kind, from one position on and before another. */
+  List<StoredMessage> list(
+      Hash chat, Kind last, Position from, Position before, boolean oldestFirst, int limit) {
+    return select(
+        "WHERE chat = ? AND kind <= ? AND "
+            + IN_RANGE
+            + (oldestFirst ? "ORDER BY stamp, prefix LIMIT ?" : NEWEST_FIRST),
+        cipher.tag(chat),
+        last.ordinal(),
+        from.hlc(),
+        from.column(),
+        before.hlc(),
+        before.column(),
+        limit);
+  }
+
+  /** The same in all chats. */
+  List<StoredMessage> list(
+      Kind last, Position from, Position before, boolean oldestFirst, int limit) {
+    return select(
+        "WHERE kind <= ? AND "
+            + IN_RANGE
+            + (oldestFirst ? "ORDER BY stamp, prefix LIMIT ?" : NEWEST_FIRST),
+        last.ordinal(),
+        from.hlc(),
+        from.column(),
+        before.hlc(),
+        before.column(),
+        limit);
+  }
+
+  /** The newest messages of one kind, by one author or by all if that is null. */
+  List<StoredMessage> newest(Hash chat, Kind kind, Address author, int limit) {
+    return select(
+        "WHERE chat = ? AND kind = ? AND author = coalesce(?, author) " + NEWEST_FIRST,
+        cipher.tag(chat),
+        kind.ordinal(),
+        author == null ? null : cipher.tag(chat, author),
+        limit);
+  }
+
+  List<StoredMessage> withStamp(Hash chat, long stamp) {
+    return select("WHERE chat = ? AND stamp = ?", cipher.tag(chat), stamp);
+  }
+
+  /** The messages that need keys and lie before a position, the newest first. */
+  List<StoredMessage> needingKeys(Hash chat, Position before, int limit) {
+    return select(
+        "INDEXED BY needing_keys WHERE chat = ? AND needs_keys IS NOT NULL AND (stamp, prefix) < (?, ?) "
+            + NEWEST_FIRST,
+        cipher.tag(chat),
+        before.hlc(),
+        before.column(),
+        limit);
+  }
+
+  /** The late texts that the user has not seen. */
+  List<StoredMessage> unseen(Hash chat, int limit) {
+    return select(
+        "INDEXED BY unseen WHERE chat = ? AND unseen IS NOT NULL LIMIT ?", cipher.tag(chat), limit);
+  }
+
+  void markSeen(Hash chat) {
+    if (!unseen(chat, 1).isEmpty()) {
+      database.update(
+          "UPDATE messages INDEXED BY unseen SET unseen = NULL WHERE chat = ? AND unseen IS NOT NULL",
+          cipher.tag(chat));
+    }
+  }
+
+  /** The messages that have to be looked at by now, because they may have to be erased. */
+  List<StoredMessage> due(long nowMs) {
+    return select("WHERE erase_at <= ?", nowMs);
+  }
+
+  /**
+   * @param timeMs 0 for never
+   */
+  void setDue(StoredMessage message, long timeMs) {
+    database.update(
+        "UPDATE messages SET erase_at = ?1 WHERE id = ?2 AND erase_at IS NOT ?1",
+        timeMs == 0 ? null : timeMs,
+        tag(message));
+  }
+
+  /** A number that grows with each message that is stored. */
+  long lastArrival() {
+    return database.number("SELECT max(arrival) FROM messages");
+  }
+
+  long newestStamp() {
+    return database.number("SELECT max(stamp) FROM messages");
+  }
+
+  /**
+   * The messages that were stored after an arrival and lie at a position or later, the oldest
+   * first.
+   */
+  List<StoredMessage> arrivedAfter(long arrival, Position from, int limit) {
+    return select(
+        "WHERE arrival > ? AND (stamp, prefix) >= (?, ?) ORDER BY stamp, prefix LIMIT ?",
+        arrival,
+        from.hlc(),
+        from.column(),
+        limit);
+  }
+
+  /** Adds a message, or replaces it. */
+  void put(StoredMessage message) {
+    Hash chat = message.chat();
+    Position position = message.position();
+    long id = tag(message);
+    database.update(
+        """
+        INSERT INTO messages (id, chat, stamp, prefix, kind, author, first_attempt, needs_keys, unseen, content)
+        VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)
+        ON CONFLICT (id) DO UPDATE SET stamp = ?3, kind = ?5, first_attempt = ?7, needs_keys = ?8, content = ?10""",
+        id,
+        cipher.tag(chat),
+        position.hlc(),
+        position.column(),
+        message.kind().ordinal(),
+        cipher.tag(chat, message.posted().author()),
+        message.firstAttempt() == null ? null : cipher.tag(chat, message.firstAttempt()),
+        message.needsKeys() ? 1 : null,
+        message.isLate() ? 1 : null,
+        cipher.seal(id ^ cipher.tag(chat), message.encode()));
+    for (Hash target : message.posted().content().targets()) {
+      database.update(
+          "INSERT OR IGNORE INTO changes VALUES (?, ?, ?)",
+          cipher.tag(chat, target),
+          slotOf(message.posted()),
+          id);
+    }
+  }
+
+  /** The changes of one message that have the same slot replace each other. */
+  private long slotOf(Posted change) {
+    byte[] form = {(byte) change.content().type().number(), (byte) (change.isEncrypted() ? 1 : 0)};
+    return cipher.tag(change.author(), Bytes.of(form));
+  }
+
+  void remove(StoredMessage message) {
+    database.update("DELETE FROM messages WHERE id = ?", tag(message));
+  }
+
+  /**
+   * Deletes the oldest messages of the chat that takes the most room. Returns false if there are
+   * none.
+   */
+  boolean evict() {
+    return 0
+        < database.update(
+            """
+        DELETE FROM messages WHERE arrival IN (SELECT arrival FROM messages WHERE chat =
+          (SELECT chat FROM messages GROUP BY chat ORDER BY sum(length(content)) DESC)
+          ORDER BY stamp LIMIT ?)""",
+            EVICTED_AT_ONCE);
+  }
+
+  private long tag(StoredMessage message) {
+    return cipher.tag(message.chat(), message.id());
+  }
+
+  private List<StoredMessage> select(String condition, Object... values) {
+    List<Runnable> repairs = new ArrayList<>();
+    List<StoredMessage> found =
+        database.query(SELECT + condition, row -> open(row, repairs), values);
+    try {
+      repairs.forEach(database::change);
+    } catch (StorageException e) {
+      // The next query tries again.
+    }
+    return found;
+  }
+
+  /** A damaged row must not keep the user from reading the others. */
+  private StoredMessage open(ResultSet row, List<Runnable> repairs) throws SQLException {
+    long chat = row.getLong(1);
+    long id = row.getLong(2);
+    try {
+      return StoredMessage.decode(cipher.open(id ^ chat, row.getBytes(5)));
+    } catch (Malformed e) {
+      Position position = Position.ofColumns(row.getLong(3), row.getLong(4));
+      repairs.add(() -> removeDamaged(chat, id, position));
+      return null;
+    }
+  }
+
+  /** Without its entry in the inventory, the next comparison fetches it again. */
+  private void removeDamaged(long chat, long id, Position position) {
+    database.update("DELETE FROM messages WHERE id = ?", id);
+    inventory.remove(chat, position);
+    LoggerFactory.getLogger(ChatStorage.class)
+        .warn(
+            "A message in {} was damaged. `parley chat fetch` gets it again if the node has it.",
+            database);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.parley.client.store;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+
+/**
+ * The place of a message in its chat. Nodes sort in the same way, and their cursors are positions.
+ *
+ * @param prefix the first 8 bytes of the message's id
+ */
+public record Position(long hlc, long prefix) implements Comparable<Position> {
+
+  public static final Position START = new Position(0, 0);
+  public static final Position END = new Position(Long.MAX_VALUE, -1);
+
+  /** The part of the prefix that a cursor leaves out. */
+  private static final long REST = 0xffff_ffffL;
+
+  public static Position of(long hlc, Hash id) {
+    return new Position(hlc, ByteBuffer.wrap(id.view()).getLong());
+  }
+
+  public static Position of(Message message) {
+    return of(message.hlc(), message.key());
+  }
+
+  /** The position before all messages of a millisecond. */
+  public static Position atTime(long unixMs) {
+    return unixMs > Hlc.MAX_PHYSICAL_MS ? END : new Position(Hlc.of(Math.max(0, unixMs), 0), 0);
+  }
+
+  /** The position just before the messages that a cursor, or an hlc alone, names. */
+  public static Position before(String cursor) {
+    int dash = cursor.indexOf('-');
+    try {
+      return dash < 0
+          ? new Position(Hlc.parse(cursor, "after"), 0)
+          : new Position(
+              Hlc.parse(cursor.substring(0, dash), "after"),
+              (long) HexFormat.fromHexDigits(cursor, dash + 1, cursor.length()) << Integer.SIZE);
+    } catch (IllegalArgumentException e) {
+      throw new Malformed("after", "must be the next of the previous page, or an hlc");
+    }
+  }
+
+  /** The position just after them. */
+  public static Position after(String cursor) {
+    Position first = before(cursor);
+    return new Position(first.hlc, cursor.contains("-") ? first.prefix | REST : -1).next();
+  }
+
+  public Position next() {
+    return equals(END) ? END : new Position(prefix == -1 ? hlc + 1 : hlc, prefix + 1);
+  }
+
+  public long timeMs() {
+    return Hlc.physicalMs(hlc);
+  }
+
+  public boolean isBefore(Position other) {
+    return compareTo(other) < 0;
+  }
+
+  public Position orEarlier(Position other) {
+    return isBefore(other) ? this : other;
+  }
+
+  public Position orLater(Position other) {
+    return isBefore(other) ? other : this;
+  }
+
+  /** SQLite has only signed numbers. This one keeps the order of the bytes. */
+  long column() {
+    return prefix ^ Long.MIN_VALUE;
+  }
+
+  static Position ofColumns(long stamp, long column) {
+    return new Position(stamp, column ^ Long.MIN_VALUE);
+  }
+
+  @Override
+  public int compareTo(Position other) {
+    int order = Long.compare(hlc, other.hlc);
+    return order == 0 ? Long.compareUnsigned(prefix, other.prefix) : order;
+  }
+
+  // Not generated: a short command would spend 20 ms on linking the generated methods.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Position that && compareTo(that) == 0;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(hlc ^ prefix);
+  }
+
+  /** The position as a cursor. */
+  @Override
+  public String toString() {
+    return hlc + "-" + HexFormat.of().toHexDigits((int) (prefix >>> Integer.SIZE));
+  }
+}

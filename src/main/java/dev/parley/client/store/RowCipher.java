@@ -1,0 +1,61 @@
+package dev.parley.client.store;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SipHash;
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.cipher.Hkdf;
+import dev.parley.client.cipher.OneTimeCipher;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Bytes;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/** Encrypts the rows of a database, and hides the ids by which they are found. */
+final class RowCipher {
+
+  private static final int KEY_BYTES = 32;
+  private static final int NONCE_BYTES = 12;
+
+  private final byte[] key;
+  private final SipHash tags;
+
+  /** The keys derive from the user's signing key, so that one passphrase unlocks everything. */
+  RowCipher(byte[] secret) {
+    key = Hkdf.derive(null, secret, "rows", KEY_BYTES);
+    tags = new SipHash(Hkdf.derive(null, secret, "tags", SipHash.KEY_LENGTH));
+  }
+
+  /** A number that stands for some values. Nobody can compute it without the key. */
+  long tag(Bytes... values) {
+    ByteWriter input = new ByteWriter();
+    Stream.of(values).forEach(input::sized);
+    return tags.hash(input.toBytes().view());
+  }
+
+  /**
+   * @param row the tag of the row, so that the content opens in no other row
+   */
+  byte[] seal(long row, byte[] content) {
+    byte[] nonce = new byte[NONCE_BYTES];
+    SharedRandom.INSTANCE.nextBytes(nonce);
+    return join(nonce, OneTimeCipher.seal(join(key, nonce), header(row), content));
+  }
+
+  /** Throws {@link Malformed} if anything differs from what was sealed. */
+  byte[] open(long row, byte[] sealed) {
+    if (sealed == null || sealed.length < NONCE_BYTES) {
+      throw new Malformed("row", "is too short");
+    }
+    byte[] box = Arrays.copyOfRange(sealed, NONCE_BYTES, sealed.length);
+    return OneTimeCipher.open(join(key, Arrays.copyOf(sealed, NONCE_BYTES)), header(row), box);
+  }
+
+  private static byte[] header(long row) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(row).array();
+  }
+
+  private static byte[] join(byte[] first, byte[] second) {
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
+  }
+}

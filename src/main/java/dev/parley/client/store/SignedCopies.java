@@ -1,0 +1,95 @@
+package dev.parley.client.store;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.CborReader;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.RecordCodec;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
+/** The user's recent messages as they were signed, for a node that has lost them. */
+public final class SignedCopies {
+
+  /** A node takes a message back for so long after it was signed. */
+  public static final long KEPT_MS = Duration.ofDays(30).toMillis();
+
+  private final DeviceDatabase database;
+
+  SignedCopies(DeviceDatabase database) {
+    this.database = database;
+  }
+
+  /** A copy that is stored already gets the new stamp. */
+  public void put(Message message) {
+    long id = tag(message);
+    database.update(
+        "REPLACE INTO signed (id, chat, stamp, content) VALUES (?, ?, ?, ?)",
+        id,
+        database.cipher.tag(message.chat()),
+        message.hlc(),
+        database.cipher.seal(id, RecordCodec.encode(message)));
+  }
+
+  /**
+   * The next copies, the oldest first.
+   *
+   * @param chat null for all chats
+   * @param last the last one of the previous page; null for the first page
+   */
+  public List<Message> after(Hash chat, Message last, int limit) {
+    Long tag = chat == null ? null : database.cipher.tag(chat);
+    return database.query(
+        "SELECT id, content FROM signed WHERE (stamp, id) > (?, ?) AND chat = coalesce(?, chat) ORDER BY stamp, id LIMIT ?",
+        this::open,
+        last == null ? -1 : last.hlc(),
+        last == null ? 0 : tag(last),
+        tag,
+        limit);
+  }
+
+  /** A damaged copy is left out, since no node would take it. */
+  private Message open(ResultSet row) throws SQLException {
+    try {
+      byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
+      return (Message) RecordCodec.read(Domain.MESSAGES, new CborReader(content));
+    } catch (Malformed e) {
+      return null;
+    }
+  }
+
+  public boolean has(Message message) {
+    return 1 == database.number("SELECT 1 FROM signed WHERE id = ?", tag(message));
+  }
+
+  /** Notes whether the node refuses to take a message back. Returns whether that is news. */
+  public boolean setRefused(Message message, boolean isRefused) {
+    return 0
+        < database.update(
+            "UPDATE signed SET refused = ?1 WHERE id = ?2 AND refused != ?1",
+            isRefused,
+            tag(message));
+  }
+
+  boolean isRefused(Message message) {
+    return 1 == database.number("SELECT refused FROM signed WHERE id = ?", tag(message));
+  }
+
+  public void remove(Message message) {
+    database.update("DELETE FROM signed WHERE id = ?", tag(message));
+  }
+
+  void removeExpired(long nowMs) {
+    long oldest = Position.atTime(nowMs - KEPT_MS).hlc();
+    if (database.number("SELECT 1 FROM signed WHERE stamp < ? LIMIT 1", oldest) == 1) {
+      database.update("DELETE FROM signed WHERE stamp < ?", oldest);
+    }
+  }
+
+  private long tag(Message message) {
+    return database.cipher.tag(message.chat(), message.key());
+  }
+}

@@ -1,0 +1,28 @@
+package dev.parley.client.store;
+
+import dev.parley.base.Internal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** The device's database cannot be read or written. The message says why, and what to do. */
+@Internal
+public final class StorageException extends UncheckedIOException {
+
+  private static final long serialVersionUID = 1;
+
+  private final boolean isTemporary;
+
+  StorageException(String message, Throwable cause) {
+    this(message, cause, false);
+  }
+
+  StorageException(String message, Throwable cause, boolean isTemporary) {
+    super(message, new IOException(message, cause));
+    this.isTemporary = isTemporary;
+  }
+
+  /** Whether the same work may succeed later: the disk is full, or another program has the lock. */
+  public boolean isTemporary() {
+    return isTemporary;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.parley.client.store;
+
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.CborOutput;
+import dev.parley.protocol.CborReader;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.ReadPosition;
+import java.util.List;
+
+/**
+ * What a device knows about a chat, beside its messages. Change it only in {@link
+ * ChatTable#update}.
+ */
+public final class StoredChat {
+
+  public final Recipient recipient;
+  public ChatKind kind;
+
+  /** Whether the node lists it as accepted, or the user has written in it. */
+  public boolean isAccepted;
+
+  /** Whether the node has said that the user has left the group, or was removed. */
+  public boolean isRemoved;
+
+  /** The hlc up to which the user has read. */
+  public long readPosition;
+
+  /** How far the peer of a dialog has read; null if unknown. */
+  public ReadPosition peerRead;
+
+  /** The newest stamp and the count of unread messages, as the node has last listed them. */
+  public long listedHlc;
+
+  public int listedUnread;
+  public boolean isListedUnreadCapped;
+
+  /** The {@link #listedHlc} for which the device has fetched the newest message that people see. */
+  public long previewedHlc;
+
+  /** The stamp of the newest stored message that people see. */
+  public long activity;
+
+  /** Between these stamps, the device once had all that the node listed. Both are 0 at first. */
+  public long completeFrom;
+
+  public long completeTo;
+
+  /** Whether the node listed nothing before {@link #completeFrom}. */
+  public boolean hasBeginning;
+
+  /** A chat of which the device knows nothing yet. */
+  public StoredChat(Recipient recipient) {
+    this.recipient = recipient;
+    this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
+  }
+
+  /** Notes that the device has all messages between two stamps, unless that leaves a gap. */
+  public void addComplete(long from, long to) {
+    if (completeTo == 0 || from <= completeTo) {
+      completeFrom = completeTo == 0 ? from : Math.min(from, completeFrom);
+      completeTo = Math.max(to, completeTo);
+    }
+  }
+
+  /**
+   * Whether the device would have got a message with this signed time, if the node had listed it.
+   */
+  public boolean wouldHave(long ts) {
+    long marginMs = hasBeginning ? 0 : Limits.MAX_STAMP_DISTANCE_MS;
+    return completeTo != 0 && Hlc.physicalMs(completeFrom) <= ts - marginMs;
+  }
+
+  /** From its first message on, the device has to learn of all changes in the chat. */
+  public void addFirst(long hlc) {
+    if (completeTo == 0) {
+      addComplete(hlc, hlc);
+    }
+  }
+
+  public void addActivity(List<StoredMessage> added) {
+    activity =
+        added.stream()
+            .filter(StoredMessage::isShown)
+            .mapToLong(one -> one.posted().hlc())
+            .reduce(activity, Math::max);
+  }
+
+  /** Read positions only grow, also if a node has lost some. */
+  public void addPeerRead(ReadPosition read) {
+    if (read != null && (peerRead == null || read.position() >= peerRead.position())) {
+      peerRead = read;
+    }
+  }
+
+  Bytes encode() {
+    CborOutput out = new CborOutput(160).text(recipient.toString()).uint(kind.ordinal());
+    out.bool(isAccepted).bool(isRemoved).uint(readPosition);
+    out.uint(listedHlc).uint(listedUnread).bool(isListedUnreadCapped);
+    out.uint(previewedHlc).uint(activity).uint(completeFrom).uint(completeTo).bool(hasBeginning);
+    if (peerRead != null) {
+      out.uint(peerRead.position()).uint(Math.max(0, peerRead.ts()));
+    }
+    return Bytes.of(out.toArray());
+  }
+
+  static StoredChat decode(Bytes content) {
+    CborReader in = new CborReader(content.view());
+    StoredChat chat = new StoredChat(Recipient.parse(in.text(content.length())));
+    chat.kind = ChatKind.of(in.uint(255));
+    chat.isAccepted = in.bool();
+    chat.isRemoved = in.bool();
+    chat.readPosition = in.uint();
+    chat.listedHlc = in.uint();
+    chat.listedUnread = in.uint(Integer.MAX_VALUE);
+    chat.isListedUnreadCapped = in.bool();
+    chat.previewedHlc = in.uint();
+    chat.activity = in.uint();
+    chat.completeFrom = in.uint();
+    chat.completeTo = in.uint();
+    chat.hasBeginning = in.bool();
+    chat.peerRead = in.atEnd() ? null : new ReadPosition(in.uint(), in.uint());
+    return chat;
+  }
+}

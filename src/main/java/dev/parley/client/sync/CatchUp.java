@@ -1,0 +1,234 @@
+package dev.parley.client.sync;
+
+import dev.parley.client.MessagePage.Rejected;
+import dev.parley.client.Recipient;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.store.Inventory;
+import dev.parley.client.store.Position;
+import dev.parley.client.sync.ReplicaApi.Comparison;
+import dev.parley.client.sync.ReplicaApi.Part;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * One pass over a chat, from the newest message to the oldest. It skips the parts that are equal at
+ * the node and on this device, and fetches the others. Each step takes one request for messages.
+ */
+public final class CatchUp {
+
+  /** A hostile node could send pages without a message for ever. */
+  private static final int MAX_EMPTY_STEPS = 8;
+
+  private final DeviceSync sync;
+  private final Recipient chat;
+  private final Hash id;
+  private final Inventory inventory;
+  private final long sinceMs;
+  private final long connection;
+
+  /** What the node has compared, and this pass has not reached yet. The newest first. */
+  private final Deque<Part> parts = new ArrayDeque<>();
+
+  private final List<Rejected> rejected = new ArrayList<>();
+  private final Set<Address> authors = new HashSet<>();
+
+  /** Nothing before it is compared or fetched. */
+  private Position floor;
+
+  /** The device has all that the node lists from here on. */
+  private Position reached = Position.END;
+
+  private long newestListed;
+  private boolean isRefused;
+  private int emptySteps;
+
+  CatchUp(DeviceSync sync, Recipient chat, long sinceMs) {
+    this.sync = sync;
+    this.chat = chat;
+    this.id = chat.chat(sync.client.plain().address());
+    this.inventory = sync.storage.inventory();
+    this.sinceMs = sinceMs;
+    this.connection = sync.client.connection();
+    this.floor = sync.floorOf(chat).orLater(Position.atTime(sinceMs));
+  }
+
+  public Recipient chat() {
+    return chat;
+  }
+
+  public Position reached() {
+    return reached;
+  }
+
+  /** Whether the device has all that the node lists from a position on. */
+  public boolean covers(Position position) {
+    return !position.orLater(floor).isBefore(reached);
+  }
+
+  public boolean isDone() {
+    return covers(Position.START);
+  }
+
+  /** The messages of its pages that have failed the verification. */
+  public List<Rejected> rejected() {
+    return rejected;
+  }
+
+  /** The authors of the messages that it has stored since the last call. */
+  public List<Address> takeAuthors() {
+    List<Address> taken = List.copyOf(authors);
+    authors.clear();
+    return taken;
+  }
+
+  /**
+   * Takes a step towards a position that it does not cover yet.
+   *
+   * @param limit the most messages to fetch
+   */
+  public void step(Position target, int limit) {
+    Position before = reached;
+    if (needsComparing(target)) {
+      take(sync.api.compare(List.of(question(target))).get(0));
+    } else {
+      fetch(parts.isEmpty() ? limit : Math.min(limit, countDiffering()));
+    }
+    emptySteps =
+        isDone() || !inventory.between(id, reached, before, 1).isEmpty() ? 0 : emptySteps + 1;
+    if (emptySteps > MAX_EMPTY_STEPS) {
+      throw new UntrustedAnswerException("it sends pages without a new message; try again");
+    }
+  }
+
+  /** A page tells why the node has refused to compare. */
+  boolean needsComparing(Position target) {
+    return !isRefused
+        && parts.isEmpty()
+        && !inventory.between(id, startOf(target), reached, 1).isEmpty();
+  }
+
+  private Position startOf(Position target) {
+    return Position.atTime(target.timeMs()).orLater(floor);
+  }
+
+  ReplicaApi.Question question(Position target) {
+    boolean asksForOps = chat instanceof Recipient.Group && reached.equals(Position.END);
+    return new ReplicaApi.Question(
+        chat, startOf(target), reached, asksForOps ? sync.client.knownOpsCursor(id) : null);
+  }
+
+  void take(Comparison comparison) {
+    if (comparison.hasNewOps()) {
+      sync.readGroup(chat);
+      floor = sync.floorOf(chat).orLater(Position.atTime(sinceMs));
+    }
+    isRefused = comparison.parts().isEmpty();
+    parts.addAll(comparison.parts());
+    skipEqualParts();
+  }
+
+  private int countDiffering() {
+    int count = 0;
+    for (Iterator<Part> next = parts.iterator(); next.hasNext() && count < ReplicaApi.MAX_PAGE; ) {
+      Part part = next.next();
+      if (count > 0 && isEqual(part)) {
+        break;
+      }
+      count += Math.max(1, part.count());
+    }
+    return count;
+  }
+
+  private boolean isEqual(Part part) {
+    List<Position> own = inventory.between(id, part.from(), part.before(), part.count() + 1);
+    return own.size() == part.count() && Inventory.hashOf(own).equals(part.hash());
+  }
+
+  private void skipEqualParts() {
+    Position from = reached;
+    while (!parts.isEmpty()
+        && (!parts.element().from().isBefore(from) || isEqual(parts.element()))) {
+      from = from.orEarlier(parts.remove().from());
+    }
+    if (from.isBefore(reached)) {
+      reach(from);
+    }
+  }
+
+  /**
+   * Fetches the next page, without comparing first. That of a dialog also has the peer's read
+   * position.
+   */
+  public void fetch(int limit) {
+    if (isDone()) {
+      return;
+    }
+    ReplicaApi.Page page =
+        sync.inGroup(
+            chat, () -> sync.api.page(chat, floor, reached, Math.min(limit, ReplicaApi.MAX_PAGE)));
+    Set<Position> listed =
+        inventory.among(
+            id,
+            page.messages().stream()
+                .map(ReplicaApi.Listed::position)
+                .filter(Objects::nonNull)
+                .toList());
+    List<Message> news =
+        page.messages().stream()
+            .filter(one -> !listed.contains(one.position()))
+            .map(one -> one.verify(chat, sync.client.plain().address(), rejected))
+            .filter(message -> message != null && !message.directive().isAddressed())
+            .toList();
+    boolean hasChanged =
+        sync.ingest.take(chat, news, stored -> stored.addPeerRead(page.peerRead()));
+    news.forEach(message -> listed.add(Position.of(message)));
+    news.forEach(message -> authors.add(message.author()));
+    boolean hasLost =
+        sync.storage.write(() -> inventory.replace(id, page.from(), page.before(), listed));
+    reach(page.from());
+    skipEqualParts();
+    if (hasChanged) {
+      sync.changed(chat);
+    }
+    if (hasLost) {
+      sync.handBack.offer(chat);
+    }
+  }
+
+  private void reach(Position from) {
+    if (reached.equals(Position.END)) {
+      newestListed =
+          inventory.between(id, from, Position.END, 1).stream()
+              .mapToLong(Position::hlc)
+              .findFirst()
+              .orElse(from.hlc());
+    }
+    reached = from;
+    sync.storage
+        .chats()
+        .update(
+            chat,
+            stored -> {
+              boolean isAtBeginning = isDone() && sinceMs == 0;
+              if (isAtBeginning && stored.completeTo < from.hlc()) {
+                // The node's list now begins after what the device had, so no pass can close the
+                // gap.
+                stored.completeTo = 0;
+              }
+              stored.addComplete(from.hlc(), Math.max(1, newestListed));
+              stored.hasBeginning |= isAtBeginning;
+            });
+    if (sync.storage.chats().get(chat).completeTo >= newestListed) {
+      sync.markCurrent(chat, connection);
+    }
+  }
+}

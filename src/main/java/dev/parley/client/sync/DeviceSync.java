@@ -1,0 +1,376 @@
+package dev.parley.client.sync;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Backoff;
+import dev.parley.base.BoundedMap;
+import dev.parley.client.ApiException;
+import dev.parley.client.ClosedException;
+import dev.parley.client.GroupClient;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.NodeList;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.Position;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/** Brings records into a device's store, and back to a node that has lost them. Thread-safe. */
+public final class DeviceSync {
+
+  private static final int MAX_CHATS = 16_384;
+  private static final Backoff HAND_BACK_PAUSES = new Backoff(2_000, 600_000);
+
+  /**
+   * Behind a load balancer, the node that has confirmed a message can fail while the stream goes
+   * on.
+   */
+  private static final long CHECK_AFTER_WRITE_MS = Duration.ofMinutes(1).toMillis();
+
+  final EncryptedClient client;
+  final ChatStorage storage;
+  final ReplicaApi api;
+  final Ingest ingest;
+  final HandBack handBack;
+
+  private final ParleyClient plain;
+  private final Address self;
+  private final LostJoins lostJoins;
+  private final List<Consumer<Recipient>> watchers = new CopyOnWriteArrayList<>();
+
+  /** The connection of the event stream during which the device had all new messages of a chat. */
+  private final Map<Recipient, Long> current =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
+
+  /** Counts the plans to hand back. Only the latest one runs. */
+  private final AtomicLong plans = new AtomicLong();
+
+  private final AtomicBoolean isCheckPlanned = new AtomicBoolean();
+  private volatile boolean hasRefused;
+
+  public DeviceSync(EncryptedClient client, ChatStorage storage) {
+    this.client = client;
+    this.storage = storage;
+    this.plain = client.plain();
+    this.self = plain.address();
+    this.api = new ReplicaApi(plain);
+    this.ingest = new Ingest(client, storage);
+    this.handBack = new HandBack(this);
+    this.lostJoins = new LostJoins(client, api, storage);
+  }
+
+  /** The watcher runs on any thread, when the messages of a chat have changed without an event. */
+  public void watch(Consumer<Recipient> watcher) {
+    watchers.add(watcher);
+  }
+
+  public void unwatch(Consumer<Recipient> watcher) {
+    watchers.remove(watcher);
+  }
+
+  void changed(Recipient chat) {
+    watchers.forEach(watcher -> watcher.accept(chat));
+  }
+
+  /** Begins a pass over a chat. It asks for the ops of a group that the device lacks. */
+  public CatchUp catchUp(Recipient chat) {
+    return catchUp(chat, 0);
+  }
+
+  /** The same for the messages from a time on. */
+  public CatchUp catchUp(Recipient chat, long sinceMs) {
+    return new CatchUp(this, chat, sinceMs);
+  }
+
+  /** Takes the first step of many passes, with one request for up to 256 of them. */
+  public void compareAll(List<CatchUp> passes, BiConsumer<CatchUp, RuntimeException> failed) {
+    Deque<CatchUp> left =
+        passes.stream()
+            .filter(pass -> pass.needsComparing(Position.START))
+            .collect(Collectors.toCollection(ArrayDeque::new));
+    while (!left.isEmpty()) {
+      for (ReplicaApi.Comparison answer :
+          api.compare(
+              left.stream()
+                  .limit(ReplicaApi.MAX_COMPARED)
+                  .map(pass -> pass.question(Position.START))
+                  .toList())) {
+        CatchUp pass = left.remove();
+        try {
+          pass.take(answer);
+        } catch (RuntimeException e) {
+          failed.accept(pass, e);
+        }
+      }
+    }
+  }
+
+  /**
+   * Where the messages begin that a node lists to the user: at its cutoff or, in a group without
+   * history, at the user's first join.
+   */
+  Position floorOf(Recipient chat) {
+    long keptDays = await(client.retentionMs()) / Hlc.DAY_MS;
+    // Nodes delete by whole days.
+    Position cutoff =
+        Position.atTime(Math.max(0, plain.nowMs() / Hlc.DAY_MS - keptDays) * Hlc.DAY_MS);
+    storage.inventory().removeBefore(chat.chat(self), cutoff);
+    if (!(chat instanceof Recipient.Group group)) {
+      return cutoff;
+    }
+    GroupState known = client.knownGroupState(group.chat());
+    GroupState state =
+        known == null || !known.membership(self).isMember() ? readGroup(chat) : known;
+    long joined = state.membership(self).grants().stream().mapToLong(Grant::from).min().orElse(0);
+    return state.hasHistory(client.knownGroupOps(group.chat()))
+        ? cutoff
+        : cutoff.orLater(Position.atTime(Hlc.physicalMs(joined)));
+  }
+
+  GroupState readGroup(Recipient group) {
+    return inGroup(group, () -> await(client.readGroup(group.chat(self))));
+  }
+
+  /**
+   * Runs a request that only members of a chat may make. If the user was removed, it notes that. If
+   * the node has lost her join, it tries to repair that first.
+   */
+  public <T> T inGroup(Recipient chat, Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (ApiException refusal) {
+      if (!refusal.code().equals("not_member")) {
+        throw refusal;
+      } else if (!lostJoins.isLost(chat.chat(self), refusal)) {
+        setRemoved(chat, true);
+        throw refusal;
+      }
+      handBack.offer(chat);
+      if (lostJoins.tryLink(chat.chat(self))) {
+        planHandBack(0, 0);
+      }
+      return request.get();
+    }
+  }
+
+  /**
+   * Whether a node refuses the user in a chat only because it has lost her join of it, or of the
+   * network.
+   */
+  public boolean isLostJoin(Recipient chat, ApiException refusal) {
+    return refusal.code().equals("not_member") && lostJoins.isLost(chat.chat(self), refusal)
+        || refusal.code().equals("not_invited")
+            && lostJoins
+                .network()
+                .filter(network -> lostJoins.isLost(network, refusal))
+                .isPresent();
+  }
+
+  /**
+   * Whether a node that refuses the user has only lost her join of the network, so that it is worth
+   * asking again. If so, it tries her link.
+   */
+  public boolean mayBeAdmitted(Throwable failure) {
+    Hash network = lostJoins.network().orElse(null);
+    if (!ApiException.hasCode(failure, "not_invited") || network == null) {
+      return false;
+    } else if (!lostJoins.isLost(network, (ApiException) failure)) {
+      lostJoins.forget(network);
+      return false;
+    }
+    lostJoins.tryLink(network);
+    return true;
+  }
+
+  /**
+   * Keeps the link by which the user has joined a group or the network, in case a node loses that.
+   */
+  public void joined(LinkPreview.Destination to, JoinLink link) {
+    lostJoins.remember(to, link);
+  }
+
+  private void setRemoved(Recipient group, boolean isRemoved) {
+    storage.chats().update(group, stored -> stored.isRemoved = isRemoved);
+    if (isRemoved) {
+      lostJoins.forget(group.chat(self));
+    }
+  }
+
+  void markCurrent(Recipient chat, long connection) {
+    current.put(chat, connection);
+  }
+
+  /** Stores a message that has come as an event. */
+  public void arrived(Recipient chat, Message message) {
+    long connection = client.connection();
+    boolean isCurrent = connection != 0 && current.getOrDefault(chat, 0L) == connection;
+    ingest.take(
+        chat,
+        List.of(message),
+        stored -> {
+          stored.isAccepted |= message.author().equals(self);
+          stored.addFirst(message.hlc());
+          if (isCurrent) {
+            stored.addComplete(stored.completeTo, message.hlc());
+          }
+        });
+  }
+
+  /** Stores a message that a node has just confirmed. */
+  public void sent(Recipient chat, Message message) {
+    ingest.takeOpened(
+        chat,
+        List.of(client.openOwn(message)),
+        stored -> {
+          stored.isAccepted = true;
+          stored.addFirst(message.hlc());
+        });
+    NodeList nodes = plain.requests().nodes();
+    if (client.connection() != 0
+        && nodes.mayHaveSiblings(nodes.current())
+        && isCheckPlanned.compareAndSet(false, true)) {
+      plain
+          .requests()
+          .pause(CHECK_AFTER_WRITE_MS)
+          .onComplete(
+              paused -> {
+                isCheckPlanned.set(false);
+                planHandBack(0, 0);
+              });
+    }
+  }
+
+  /** Stores an op that has come as an event. In an accepted group, it fetches the op's past. */
+  public void arrived(LiveEvent.GroupChange change) {
+    MemberOp op = change.op();
+    Recipient group = new Recipient.Group(op.chat());
+    client.keepGroupOp(op);
+    if (!change.isOfNetwork()) {
+      storage
+          .chats()
+          .update(
+              group,
+              stored -> {
+                stored.kind = op.kind();
+                stored.isAccepted |= op.author().equals(self);
+              });
+      setRemoved(group, change.standing() == null);
+    }
+    boolean isWanted =
+        change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;
+    if (isWanted
+        && !new GroupClient.History(client.knownGroupOps(op.chat()), List.of(op.key()), "")
+            .isComplete()) {
+      // The device can hand an op back only with its past. What it cannot get holds up no event.
+      await(
+          (change.isOfNetwork() ? client.keyChanges() : client.readGroup(op.chat()))
+              .otherwiseEmpty());
+    }
+    if (hasRefused) {
+      // The op may make the node take what it has refused.
+      planHandBack(0, 0);
+    }
+  }
+
+  /** Notes how far the user or the peer of a dialog has read. */
+  public void arrived(LiveEvent.ReadPosition read) {
+    if (read.reader().equals(self)) {
+      markRead(read.chat(), read.position());
+    } else if (read.chat() instanceof Recipient.Peer) {
+      storage
+          .chats()
+          .update(
+              read.chat(),
+              stored -> stored.addPeerRead(new ReadPosition(read.position(), read.timeMs())));
+    }
+  }
+
+  /** Notes a read position of the user that a node has. */
+  public void markRead(Recipient chat, long position) {
+    long possible = Math.min(position, Hlc.of(plain.nowMs() + Limits.MAX_DRIFT_MS, 0));
+    storage
+        .chats()
+        .update(
+            chat,
+            stored -> {
+              stored.isAccepted = true;
+              stored.readPosition = Math.max(stored.readPosition, possible);
+            });
+  }
+
+  /** Decrypts the stored messages of a chat whose keys have come. */
+  public void openWaiting(Recipient chat) {
+    if (inGroup(chat, () -> ingest.openWaiting(chat))) {
+      changed(chat);
+    }
+  }
+
+  /**
+   * Asks the node which records it lacks, and hands them back. Returns whether it has taken all.
+   */
+  public boolean handBack() {
+    hasRefused = !handBack.offerAll();
+    return !hasRefused;
+  }
+
+  /**
+   * Does that in the background after a new connection, again and again until the node has taken
+   * all.
+   */
+  public void connected() {
+    planHandBack(0, 0);
+  }
+
+  private void planHandBack(long pauseMs, int failures) {
+    if (plain.isBlocking()) {
+      return;
+    }
+    long plan = plans.incrementAndGet();
+    plain
+        .requests()
+        .pause(pauseMs)
+        .compose(paused -> plain.procedures().spawn(() -> plan != plans.get() || handBack()))
+        .onComplete(
+            result -> {
+              if (plan == plans.get()
+                  && !Boolean.TRUE.equals(result.result())
+                  && !(result.cause() instanceof ClosedException)) {
+                LoggerFactory.getLogger(DeviceSync.class)
+                    .debug("The node still lacks records", result.cause());
+                planHandBack(
+                    HAND_BACK_PAUSES.jittered(failures, SharedRandom.INSTANCE), failures + 1);
+              }
+            });
+  }
+
+  /** The user's conversations as the node lists them, for one call. */
+  public Listing listing() {
+    return new Listing(this);
+  }
+}

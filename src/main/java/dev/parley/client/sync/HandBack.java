@@ -1,0 +1,154 @@
+package dev.parley.client.sync;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.Recipient;
+import dev.parley.client.RecordJson;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.store.SignedCopies;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands the records back that a node lacks, for example after a restore from a backup: the ops that
+ * this device has, and the user's own recent messages. Thread-safe.
+ */
+final class HandBack {
+
+  /** After these answers, a record is not offered again. */
+  private static final Set<String> FINAL = Set.of("purged", "erased", "expired", "malformed");
+
+  private static final int BATCH = 1_000;
+
+  private final DeviceSync sync;
+  private final EncryptedClient client;
+  private final Address self;
+
+  HandBack(DeviceSync sync) {
+    this.sync = sync;
+    this.client = sync.client;
+    this.self = client.plain().address();
+  }
+
+  /** Returns false if the node has refused something for now. */
+  synchronized boolean offerAll() {
+    List<Hash> groups = new ArrayList<>();
+    // The roster comes first, since it says who may do what in the network.
+    Optional.ofNullable(client.knownNetwork()).ifPresent(groups::add);
+    sync.storage.chats().all().stream()
+        .filter(chat -> chat.kind != ChatKind.DM)
+        .forEach(chat -> groups.add(chat.recipient.chat(self)));
+    boolean tookOps = offerOps(groups);
+    return offerMessages(null) && tookOps;
+  }
+
+  /**
+   * The same for one chat in which the node lists less than it did. A failure here stops no reader.
+   */
+  synchronized void offer(Recipient chat) {
+    try {
+      if (chat instanceof Recipient.Group group) {
+        offerOps(List.of(group.chat()));
+      }
+      offerMessages(chat.chat(self));
+    } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
+      LoggerFactory.getLogger(DeviceSync.class).debug("Nothing was handed back: {}", e.toString());
+    }
+  }
+
+  private boolean offerOps(List<Hash> groups) {
+    List<Hash> ids =
+        groups.stream()
+            .flatMap(group -> client.knownGroupOps(group).stream())
+            .map(MemberOp::key)
+            .toList();
+    Set<Hash> missing = sync.api.missing("ops", ids);
+    boolean tookAll = true;
+    for (Hash group : missing.isEmpty() ? List.<Hash>of() : groups) {
+      List<MemberOp> lacking =
+          client.knownGroupOps(group).stream()
+              .filter(op -> missing.contains(op.key()) && RecordJson.isSigned(op))
+              .toList();
+      if (!lacking.isEmpty()) {
+        List<List<JsonObject>> units =
+            OpsToHandBack.of(
+                    client.knownGroupState(group),
+                    lacking,
+                    isAdminOf(group) || isAdminOf(client.knownNetwork()))
+                .stream()
+                .map(unit -> unit.stream().map(RecordJson::listedOp).toList())
+                .toList();
+        tookAll &= FINAL.containsAll(sync.api.handBack("ops", units).values());
+      }
+    }
+    return tookAll;
+  }
+
+  private boolean isAdminOf(Hash group) {
+    GroupState state = group == null ? null : client.knownGroupState(group);
+    return state != null && state.membership(self).isAdmin();
+  }
+
+  /**
+   * @param chat null for all chats
+   */
+  private boolean offerMessages(Hash chat) {
+    SignedCopies signed = sync.storage.signed();
+    boolean tookAll = true;
+    for (List<Message> copies = signed.after(chat, null, BATCH);
+        !copies.isEmpty();
+        copies = signed.after(chat, copies.get(copies.size() - 1), BATCH)) {
+      Map<Recipient, List<Message>> byChat =
+          copies.stream().collect(Collectors.groupingBy(copy -> Recipient.of(copy, self)));
+      byChat.keySet().removeIf(one -> sync.storage.chats().get(one).isRemoved);
+      Set<Hash> missing =
+          sync.api.missing(
+              "messages",
+              byChat.values().stream().flatMap(List::stream).map(Message::key).toList());
+      for (Map.Entry<Recipient, List<Message>> own : byChat.entrySet()) {
+        tookAll &= offerMessages(own.getKey(), own.getValue(), missing);
+      }
+    }
+    return tookAll;
+  }
+
+  private boolean offerMessages(Recipient chat, List<Message> copies, Set<Hash> missing) {
+    SignedCopies signed = sync.storage.signed();
+    // The user may have deleted a text since its copy was read.
+    List<List<JsonObject>> lacking =
+        copies.stream()
+            .filter(copy -> missing.contains(copy.key()) && signed.has(copy))
+            .map(copy -> List.of(RecordJson.message(copy)))
+            .toList();
+    Map<Hash, String> refused = sync.api.handBack("messages", lacking);
+    boolean hasChanged =
+        sync.storage.write(
+            () -> {
+              boolean isNews = false;
+              for (Message copy : copies) {
+                if (FINAL.contains(refused.getOrDefault(copy.key(), ""))) {
+                  signed.remove(copy);
+                }
+                isNews |= signed.setRefused(copy, refused.containsKey(copy.key()));
+              }
+              return isNews;
+            });
+    if (hasChanged) {
+      sync.changed(chat);
+    }
+    return FINAL.containsAll(refused.values());
+  }
+}

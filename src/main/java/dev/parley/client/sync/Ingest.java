@@ -1,0 +1,165 @@
+package dev.parley.client.sync;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.ChatTimer;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.History;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.SignedCopies;
+import dev.parley.client.store.StoredChat;
+import dev.parley.client.store.StoredMessage;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Message;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The one way in for messages. Whether they come from an event, from a page or from the user, they
+ * are decrypted and stored here. Taking a message twice changes nothing. Thread-safe.
+ */
+final class Ingest {
+
+  private final EncryptedClient client;
+  private final ChatStorage storage;
+  private final Address self;
+
+  Ingest(EncryptedClient client, ChatStorage storage) {
+    this.client = client;
+    this.storage = storage;
+    this.self = client.plain().address();
+  }
+
+  /**
+   * Stores verified messages of a chat, and enters them in its inventory.
+   *
+   * @param along runs last in the same transaction
+   * @return whether the store has changed
+   */
+  boolean take(Recipient chat, List<Message> records, Consumer<StoredChat> along) {
+    return takeOpened(
+        chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), along);
+  }
+
+  /** The same for messages that are decrypted already. */
+  boolean takeOpened(Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> along) {
+    long nowMs = client.plain().nowMs();
+    GroupState group =
+        chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
+    SharedSettings settings = storage.shared().read();
+    List<ReadMessage> kept =
+        opened.stream()
+            .filter(read -> isKept(chat, read.record(), group, settings, nowMs))
+            .toList();
+    boolean hasChanged =
+        storage.write(
+            () -> {
+              storage
+                  .inventory()
+                  .add(
+                      chat.chat(self),
+                      opened.stream().map(read -> Position.of(read.record())).toList());
+              // Before the history, which erases the copy of a text with the text.
+              kept.stream()
+                  .map(ReadMessage::record)
+                  .filter(record -> isOwnAndRecent(record, nowMs))
+                  .forEach(storage.signed()::put);
+              return store(chat, kept, ChatFacts.of(self, chat, group, user -> false), along);
+            });
+    shareTimer(chat, kept);
+    return hasChanged;
+  }
+
+  private static boolean isKept(
+      Recipient chat, Message record, GroupState group, SharedSettings settings, long nowMs) {
+    return (group == null || group.group().kind() == record.kind())
+        && History.mayKeep(record.hlc(), nowMs)
+        && !settings.isDeleted(chat, record.hlc(), record.author());
+  }
+
+  private boolean isOwnAndRecent(Message record, long nowMs) {
+    return record.author().equals(self)
+        && record.signed().originTs() > nowMs - SignedCopies.KEPT_MS;
+  }
+
+  private boolean store(
+      Recipient chat, List<ReadMessage> opened, ChatFacts facts, Consumer<StoredChat> along) {
+    long nowMs = client.plain().nowMs();
+    StoredChat before = storage.chats().get(chat);
+    List<StoredMessage> messages =
+        opened.stream()
+            .filter(read -> !read.isOnlyForDevices())
+            .map(read -> StoredMessage.of(read, nowMs))
+            .map(message -> isLate(message, before) ? message.asLate() : message)
+            .toList();
+    boolean hasChanged = storage.history().add(messages, facts, nowMs);
+    storage
+        .chats()
+        .update(
+            chat,
+            stored -> {
+              stored.addActivity(messages);
+              stored.kind = facts.group() == null ? stored.kind : facts.group().group().kind();
+              along.accept(stored);
+            });
+    return hasChanged;
+  }
+
+  /**
+   * Whether the user has read beyond a text, in a part of the chat that seemed complete without it.
+   */
+  private boolean isLate(StoredMessage message, StoredChat chat) {
+    Posted text = message.posted();
+    return text.isText()
+        && !text.author().equals(self)
+        && text.hlc() >= chat.completeFrom
+        && text.hlc() < Math.min(chat.completeTo, chat.readPosition);
+  }
+
+  /** Nodes drop the message that sets a dialog's timer, so the user's devices share it. */
+  private void shareTimer(Recipient chat, List<ReadMessage> messages) {
+    long nowMs = client.plain().nowMs();
+    boolean hasTimer =
+        messages.stream().anyMatch(read -> read.message().type() == Content.Type.TIMER.number());
+    // Strangers must not be able to fill the map.
+    if (hasTimer
+        && chat instanceof Recipient.Peer peer
+        && storage.shared().read().isAccepted(chat, 0)) {
+      ChatTimer.latest(storage.history().timers(chat.chat(self)), nowMs)
+          .ifPresent(timer -> storage.shared().addTimer(peer.address(), timer, nowMs));
+    }
+  }
+
+  /**
+   * Decrypts the stored messages whose keys have come. That also tells the exchange of keys which
+   * ones are still missing, and who is asking for some.
+   *
+   * @return whether the store has changed
+   */
+  boolean openWaiting(Recipient chat) {
+    boolean hasChanged = false;
+    List<StoredMessage> waiting = storage.history().needingKeys(chat.chat(self), Position.END);
+    while (!waiting.isEmpty()) {
+      List<Message> records = waiting.stream().map(one -> one.read().record()).toList();
+      List<ReadMessage> opened = await(client.openAll(chat, records));
+      GroupState group =
+          chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
+      ChatFacts facts = ChatFacts.of(self, chat, group, user -> false);
+      hasChanged |= storage.write(() -> store(chat, opened, facts, stored -> {}));
+      shareTimer(chat, opened);
+      waiting =
+          storage
+              .history()
+              .needingKeys(chat.chat(self), waiting.get(waiting.size() - 1).position());
+    }
+    return hasChanged;
+  }
+}

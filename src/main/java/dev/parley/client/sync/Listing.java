@@ -1,0 +1,157 @@
+package dev.parley.client.sync;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.Position;
+import dev.parley.client.store.StoredChat;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * Fetches the node's list of conversations into the store, and then the previews that are needed.
+ */
+public final class Listing {
+
+  /** For how many chats one listing fetches pages, and how many pages for each. */
+  private static final int MAX_SEARCHED_CHATS = 32;
+
+  private static final int MAX_STEPS = 4;
+  private static final int FIRST_PAGE = 8;
+
+  private final DeviceSync sync;
+  private final ParleyClient plain;
+  private final ChatStorage storage;
+  private final Map<Hash, ReplicaApi.Listed> newest = new HashMap<>();
+  private final Map<Recipient, Conversation> listed = new LinkedHashMap<>();
+  private int searchedChats;
+
+  Listing(DeviceSync sync) {
+    this.sync = sync;
+    this.plain = sync.client.plain();
+    this.storage = sync.storage;
+  }
+
+  /** Lists the latest conversations. Returns false if the node has more. */
+  public boolean fetch(InboxFilter only, int limit) {
+    String after = null;
+    for (int left = limit; left > 0; left -= ReplicaApi.MAX_PAGE) {
+      ReplicaApi.Inbox page = sync.api.inbox(only, Math.min(left, ReplicaApi.MAX_PAGE), after);
+      newest.putAll(page.newest());
+      List<Conversation> behind =
+          storage.write(() -> page.rows().conversations().stream().filter(this::store).toList());
+      for (Conversation row : behind) {
+        await(
+            plain
+                .markRead(row.recipient(), storage.chats().get(row.recipient()).readPosition)
+                .otherwiseEmpty());
+      }
+      after = page.rows().next();
+      if (after == null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether the node has lost the user's read position. */
+  private boolean store(Conversation row) {
+    listed.put(row.recipient(), row);
+    StoredChat before = storage.chats().get(row.recipient());
+    storage
+        .chats()
+        .update(
+            row.recipient(),
+            chat -> {
+              chat.kind = row.kind();
+              chat.isAccepted = row.accepted() || chat.isAccepted && row.peer() != null;
+              chat.isRemoved = false;
+              chat.readPosition = Math.max(chat.readPosition, row.readPosition());
+              chat.addPeerRead(row.peerRead());
+              chat.listedHlc = row.lastHlc();
+              chat.listedUnread = Math.max(0, row.unread());
+              chat.isListedUnreadCapped = row.unreadCapped();
+            });
+    return row.readPosition() < before.readPosition && (row.accepted() || row.peer() != null);
+  }
+
+  /** Whether the node has listed a chat. */
+  public boolean has(Recipient chat) {
+    return listed.containsKey(chat);
+  }
+
+  /** The rows as the node has listed them, without previews. */
+  public Collection<Conversation> rows() {
+    return listed.values();
+  }
+
+  /** Brings the ops of a group up to date. That finds out if the user is no longer in it. */
+  public void fetchOps(Recipient.Group group) {
+    GroupState state = sync.inGroup(group, () -> await(sync.client.groupState(group.chat())));
+    if (!has(group) || !listed.get(group).title().equals(state.group().title())) {
+      sync.readGroup(group);
+    }
+  }
+
+  /**
+   * Makes sure that the store has the newest message of a listed chat that people see, with its
+   * changes.
+   *
+   * @param newestShown finds its position in the store; null if there is none
+   */
+  public void fetchPreview(Recipient chat, Supplier<Position> newestShown) {
+    StoredChat known = storage.chats().get(chat);
+    // The message of an earlier preview may have disappeared.
+    boolean hasPreview =
+        known.previewedHlc == known.listedHlc
+            && (known.listedHlc == 0 || known.hasBeginning || newestShown.get() != null);
+    if (hasPreview || !has(chat)) {
+      return;
+    }
+    ReplicaApi.Listed last = newest.get(chat.chat(plain.address()));
+    Message message = last == null ? null : last.verify(chat, plain.address(), new ArrayList<>());
+    if (message != null
+        && sync.inGroup(
+            chat,
+            () ->
+                sync.ingest.take(
+                    chat, List.of(message), stored -> stored.addFirst(message.hlc())))) {
+      sync.changed(chat);
+    }
+    if (message != null && Position.of(message).equals(newestShown.get())
+        || search(chat, newestShown)) {
+      storage.chats().update(chat, stored -> stored.previewedHlc = known.listedHlc);
+    }
+  }
+
+  /**
+   * The node's newest record is a change or a message between clients, or was too long for its
+   * list.
+   */
+  private boolean search(Recipient chat, Supplier<Position> newestShown) {
+    if (++searchedChats > MAX_SEARCHED_CHATS) {
+      return false;
+    }
+    CatchUp pass = sync.catchUp(chat);
+    for (int steps = 0, limit = FIRST_PAGE; steps < MAX_STEPS; steps++, limit *= FIRST_PAGE) {
+      pass.fetch(limit);
+      if (pass.covers(Objects.requireNonNullElse(newestShown.get(), Position.START))) {
+        break;
+      }
+    }
+    return true;
+  }
+}

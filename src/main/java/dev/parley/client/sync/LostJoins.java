@@ -1,0 +1,129 @@
+package dev.parley.client.sync;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.network.LinkRefusedException;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Notices that a node has lost a join of the user, and tries the link again by which she came. If
+ * that has ended, the device of an admin can hand her join back. Thread-safe.
+ */
+final class LostJoins {
+
+  private final EncryptedClient client;
+  private final ReplicaApi api;
+  private final DeviceStore links;
+  private final DeviceStore joinedNetwork;
+
+  LostJoins(EncryptedClient client, ReplicaApi api, ChatStorage storage) {
+    this.client = client;
+    this.api = api;
+    this.links = storage.document("links");
+    this.joinedNetwork = storage.document("joined network");
+  }
+
+  /** Keeps the link by which the user has joined a group or the network. */
+  void remember(LinkPreview.Destination to, JoinLink link) {
+    links
+        .child(to.chat().toHex())
+        .update(old -> Bytes.of(link.url().getBytes(StandardCharsets.UTF_8)));
+    if (to.kind() == ChatKind.NETWORK) {
+      joinedNetwork.update(old -> to.chat());
+    }
+  }
+
+  /** The user's network, also if the node has lost her join before the device could read it. */
+  Optional<Hash> network() {
+    return Optional.ofNullable(client.knownNetwork())
+        .or(
+            () ->
+                Optional.of(joinedNetwork.read())
+                    .filter(id -> !id.isEmpty())
+                    .map(id -> Hash.of(id.view())));
+  }
+
+  /** Somebody who was removed must not come back because a later restore has forgotten that. */
+  void forget(Hash chat) {
+    links.child(chat.toHex()).update(old -> Bytes.EMPTY);
+  }
+
+  /** Whether the node knows of no later removal, although the user's ops say that she is in. */
+  boolean isLost(Hash chat, ApiException refusal) {
+    GroupState known = client.knownGroupState(chat);
+    boolean knowsRemoval = refusal.problem().containsKey("reason");
+    if (known == null) {
+      // The device has not read the ops since the join.
+      return !knowsRemoval && !links.child(chat.toHex()).read().isEmpty();
+    }
+    Membership own = known.membership(client.plain().address());
+    return own.isMember()
+        && (!knowsRemoval || refusal.code().equals("not_member") && lacksAdd(chat, own));
+  }
+
+  /** After a restore, a node may know an earlier removal and lack the add that followed. */
+  private boolean lacksAdd(Hash group, Membership own) {
+    Hash create =
+        client.knownGroupOps(group).stream()
+            .filter(op -> op.type() == OpType.CREATE)
+            .findFirst()
+            .orElseThrow()
+            .key();
+    Stream<Hash> adds =
+        own.grants().stream().filter(Grant::isOpen).map(grant -> grant.place().op());
+    Set<Hash> missing =
+        api.missing("ops", Stream.concat(Stream.of(create), adds).distinct().toList());
+    // Of a purged group it lacks all ops.
+    return missing.isEmpty() ? isBackIn(group) : !missing.contains(create);
+  }
+
+  /** The add may have come back since the refusal. */
+  private boolean isBackIn(Hash group) {
+    try {
+      await(client.plain().groups().members(group, 1, null));
+      return true;
+    } catch (ApiException refusal) {
+      if (!refusal.code().equals("not_member")) {
+        throw refusal;
+      }
+      return !refusal.problem().containsKey("reason");
+    }
+  }
+
+  /** Returns whether the user is in again. */
+  boolean tryLink(Hash chat) {
+    Bytes link = links.child(chat.toHex()).read();
+    if (link.isEmpty()) {
+      return false;
+    }
+    try {
+      await(
+          LinkClient.of(client.plain())
+              .join(JoinLink.parse(new String(link.view(), StandardCharsets.UTF_8))));
+      return true;
+    } catch (LinkRefusedException e) {
+      // An unknown link may be lost too, and come back with the ops that the members hand back.
+      if (e.reason() != LinkRefusedException.Reason.UNKNOWN) {
+        forget(chat);
+      }
+      return false;
+    }
+  }
+}

@@ -1,0 +1,289 @@
+package dev.parley.client.sync;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Chunks;
+import dev.parley.base.Malformed;
+import dev.parley.client.AnswerReader;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.MessagePage.Rejected;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.RecordJson;
+import dev.parley.client.SignedRequests;
+import dev.parley.client.store.Position;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The requests by which a device lists, compares and hands back records. It verifies a message only
+ * when asked to, since the device has most of those that a node lists.
+ */
+final class ReplicaApi {
+
+  /** The most chats that a node compares at once, and the most rows of a page. */
+  static final int MAX_COMPARED = 256;
+
+  static final int MAX_PAGE = 500;
+
+  /** More than a node has for one request. */
+  private static final int MAX_PARTS = 2_000;
+
+  private static final int MAX_ASKED = 2_000;
+  private static final int MAX_RECORDS = 100;
+  private static final int MAX_REQUEST_BYTES = 400_000;
+
+  private final ParleyClient client;
+
+  ReplicaApi(ParleyClient client) {
+    this.client = client;
+  }
+
+  /** A message as a node has listed it. */
+  record Listed(JsonObject json) {
+
+    /** The position that the node claims for it; null if it names none. */
+    Position position() {
+      try {
+        return Position.of(
+            Hlc.parse(RecordJson.text(json, "hlc"), "hlc"), RecordJson.hash(json, "msg_id"));
+      } catch (Malformed | ClassCastException e) {
+        return null;
+      }
+    }
+
+    /** Null, and a line in {@code rejected}, unless its author has signed it for this chat. */
+    Message verify(Recipient chat, Address self, List<Rejected> rejected) {
+      try {
+        return AnswerReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
+      } catch (Malformed | ClassCastException | IllegalArgumentException | NullPointerException e) {
+        rejected.add(
+            new Rejected(String.valueOf(json.getValue("msg_id")), String.valueOf(e.getMessage())));
+        return null;
+      }
+    }
+  }
+
+  /** All that a node lists from one position on and before another. */
+  record Page(List<Listed> messages, Position from, Position before, ReadPosition peerRead) {}
+
+  /**
+   * @param floor the page reaches back to it at most
+   */
+  Page page(Recipient chat, Position floor, Position before, int limit) {
+    String query = SignedRequests.page(limit, cursorOf(before)) + "&from_ts=" + floor.timeMs();
+    return await(
+        client
+            .requests()
+            .get(
+                chat.path() + "/messages" + query,
+                json ->
+                    new Page(
+                        atMost(2 * MAX_PAGE, AnswerReader.objects(json, "messages")).stream()
+                            .map(Listed::new)
+                            .toList(),
+                        startOf(json, floor, before),
+                        before,
+                        AnswerReader.read(json, "peer_read"))));
+  }
+
+  private static String cursorOf(Position before) {
+    return before.equals(Position.END) ? null : before.toString();
+  }
+
+  /** Where a page or a part begins. Without {@code next}, it reaches back to the floor. */
+  private static Position startOf(JsonObject json, Position floor, Position before) {
+    Position start =
+        json.getString("next") == null ? floor : Position.before(json.getString("next"));
+    if (!start.isBefore(before)) {
+      throw new Malformed("its pages of messages do not advance");
+    }
+    return start;
+  }
+
+  private static <T> List<T> atMost(int limit, List<T> items) {
+    if (items.size() > limit) {
+      throw new Malformed("it lists more than was asked for");
+    }
+    return items;
+  }
+
+  /**
+   * @param ops the cursor of the group's ops that the device has; null not to ask about them
+   */
+  record Question(Recipient chat, Position floor, Position before, String ops) {}
+
+  /** The messages from one position on that are before another, as the node has summed them up. */
+  record Part(Position from, Position before, int count, String hash) {}
+
+  /**
+   * @param parts the newest first; none if the node refuses the chat
+   */
+  record Comparison(List<Part> parts, boolean hasNewOps) {}
+
+  /** Compares chats in one request. The node may leave out the last ones. */
+  List<Comparison> compare(List<Question> questions) {
+    JsonObject body =
+        JsonObject.of("chats", new JsonArray(questions.stream().map(ReplicaApi::json).toList()));
+    return await(
+        client
+            .requests()
+            .query(
+                "/compare",
+                body,
+                json -> {
+                  List<JsonObject> answers =
+                      atMost(questions.size(), AnswerReader.objects(json, "chats"));
+                  if (answers.isEmpty()) {
+                    throw new Malformed("chats", "must not be empty");
+                  }
+                  return IntStream.range(0, answers.size())
+                      .mapToObj(i -> comparison(answers.get(i), questions.get(i)))
+                      .toList();
+                }));
+  }
+
+  private static JsonObject json(Question question) {
+    JsonObject json =
+        JsonObject.of(
+            question.chat instanceof Recipient.Peer ? "peer" : "chat_id",
+            question.chat.toString(),
+            "from_ts",
+            question.floor.timeMs(),
+            "after",
+            cursorOf(question.before),
+            "ops",
+            question.ops);
+    json.getMap().values().removeIf(Objects::isNull);
+    return json;
+  }
+
+  private static Comparison comparison(JsonObject json, Question asked) {
+    List<Part> parts = new ArrayList<>();
+    Position before = asked.before;
+    for (JsonObject part :
+        json.containsKey("parts")
+            ? atMost(MAX_PARTS, AnswerReader.objects(json, "parts"))
+            : List.<JsonObject>of()) {
+      Position from = startOf(part, asked.floor, before);
+      parts.add(
+          new Part(
+              from,
+              before,
+              Math.max(0, Math.min(2 * MAX_PAGE, part.getInteger("count"))),
+              RecordJson.text(part, "hash")));
+      before = from;
+    }
+    return new Comparison(parts, json.getBoolean("new_ops", false));
+  }
+
+  /**
+   * A page of the user's conversations.
+   *
+   * @param rows without their previews
+   * @param newest the newest message of those chats for which the node has sent it
+   */
+  record Inbox(ConversationPage rows, Map<Hash, Listed> newest) {}
+
+  Inbox inbox(InboxFilter only, int limit, String after) {
+    String query =
+        SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
+    return await(
+        client
+            .requests()
+            .get(
+                "/conversations" + query,
+                json -> {
+                  Map<Hash, Listed> newest = new HashMap<>();
+                  for (JsonObject row :
+                      atMost(limit, AnswerReader.objects(json, "conversations"))) {
+                    if (row.remove("last") instanceof JsonObject last) {
+                      newest.put(RecordJson.hash(row, "chat_id"), new Listed(last));
+                    }
+                  }
+                  return new Inbox(AnswerReader.conversations(json, client.address()), newest);
+                }));
+  }
+
+  /**
+   * Those of some records that the node lacks.
+   *
+   * @param kind {@code ops} or {@code messages}
+   */
+  Set<Hash> missing(String kind, List<Hash> ids) {
+    Set<Hash> missing = new HashSet<>();
+    for (List<Hash> some : Chunks.of(ids, MAX_ASKED)) {
+      JsonObject body = JsonObject.of(kind, new JsonArray(some.stream().map(Hash::toHex).toList()));
+      missing.addAll(
+          await(
+              client
+                  .requests()
+                  .query(
+                      "/records/missing",
+                      body,
+                      json -> atMost(some.size(), RecordJson.hashes(json, kind)))));
+    }
+    return missing;
+  }
+
+  /**
+   * Hands records back, and returns the code of each that the node has refused.
+   *
+   * @param units the records of each go into the same request
+   */
+  Map<Hash, String> handBack(String kind, List<List<JsonObject>> units) {
+    Map<Hash, String> refused = new HashMap<>();
+    JsonArray records = new JsonArray();
+    int bytes = 0;
+    for (List<JsonObject> unit : units) {
+      int length =
+          new JacksonCodec().toString(new JsonArray(unit)).getBytes(StandardCharsets.UTF_8).length;
+      if (records.size() + unit.size() > MAX_RECORDS || bytes + length > MAX_REQUEST_BYTES) {
+        refused.putAll(post(kind, records));
+        records = new JsonArray();
+        bytes = 0;
+      }
+      unit.forEach(records::add);
+      bytes += length;
+    }
+    refused.putAll(post(kind, records));
+    return refused;
+  }
+
+  private Map<Hash, String> post(String kind, JsonArray records) {
+    if (records.isEmpty()) {
+      return Map.of();
+    }
+    return await(
+        client
+            .requests()
+            .query(
+                "/records",
+                JsonObject.of(kind, records),
+                json ->
+                    atMost(records.size(), AnswerReader.objects(json, "results")).stream()
+                        .filter(result -> "rejected".equals(result.getString("status")))
+                        .collect(
+                            Collectors.toMap(
+                                result -> RecordJson.hash(result, "id"),
+                                result -> result.getString("code", ""),
+                                (one, other) -> one))));
+  }
+}

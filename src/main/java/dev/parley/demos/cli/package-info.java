@@ -1,2 +1,0 @@
-/** The command {@code parley demos}. */
-package dev.parley.demos.cli;

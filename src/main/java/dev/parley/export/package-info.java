@@ -1,2 +1,0 @@
-/** Export files: all records of a node as JSON lines that anybody can verify and import. */
-package dev.parley.export;

@@ -1,2 +1,0 @@
-/** Keeps the bytes of files as plain files, and deletes those that are no longer live. */
-package dev.parley.files;

@@ -1,2 +1,0 @@
-/** The endpoints for messages, groups, users and the node itself. */
-package dev.parley.http.api;

@@ -1,2 +1,0 @@
-/** The streams of live events. */
-package dev.parley.http.events;

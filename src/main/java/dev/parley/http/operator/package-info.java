@@ -1,2 +1,0 @@
-/** The endpoints for operators, and who may call them. */
-package dev.parley.http.operator;

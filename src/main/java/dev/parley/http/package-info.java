@@ -1,5 +1,0 @@
-/**
- * The HTTP server: authentication, the signed API, monitoring and pages. Each event loop runs one
- * {@link dev.parley.http.HttpVerticle}, which talks to the store over the event bus only.
- */
-package dev.parley.http;

@@ -1,2 +1,0 @@
-/** What every request passes: routing, limits, authentication, and the writing of the response. */
-package dev.parley.http.server;

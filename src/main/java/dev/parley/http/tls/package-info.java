@@ -1,2 +1,0 @@
-/** TLS for the node's own server: its options, and the certificates that handshakes use. */
-package dev.parley.http.tls;

@@ -1,2 +1,0 @@
-/** The load generator of {@code parley bench}: low overhead, and no coordinated omission. */
-package dev.parley.load;

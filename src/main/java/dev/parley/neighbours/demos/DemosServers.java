@@ -1,0 +1,164 @@
+package dev.parley.neighbours.demos;
+
+import dev.parley.client.Author;
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.neighbours.demos.mail.Mail;
+import dev.parley.neighbours.demos.mail.MailOptions;
+import dev.parley.neighbours.demos.mail.SignedCheckpoint.Signer;
+import dev.parley.neighbours.demos.server.DemosVerticle;
+import dev.parley.neighbours.demos.server.SocketOptions;
+import dev.parley.neighbours.demos.server.l2ps.L2psServices;
+import dev.parley.neighbours.demos.server.l2ps.L2psVerticle;
+import dev.parley.neighbours.demos.server.signaling.Dialogs;
+import dev.parley.neighbours.demos.server.signaling.SignalingServices;
+import dev.parley.neighbours.demos.server.signaling.SignalingVerticle;
+import dev.parley.node.CannotStart;
+import dev.parley.node.Extension;
+import dev.parley.node.Extension.Listener;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Warning;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SigningString;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the servers for Demos clients of one node, and the mail they share. */
+final class DemosServers implements Extension.Servers {
+
+  /** The type of messages that come over the bridge. */
+  private static final int BRIDGED_MESSAGE = 68;
+
+  private final Vertx vertx;
+  private final DemosServerOptions demos;
+  private final ParleyOptions options;
+  private final PrivateKey key;
+  private final NodeId node;
+  private final MeterRegistry meters;
+  private final List<String> deployments = new ArrayList<>();
+  private final Map<String, Listener> listeners = new LinkedHashMap<>();
+  private Mail mail;
+
+  DemosServers(
+      Vertx vertx,
+      DemosServerOptions demos,
+      ParleyOptions options,
+      PrivateKey key,
+      MeterRegistry meters) {
+    this.vertx = vertx;
+    this.demos = demos;
+    this.options = options;
+    this.key = key;
+    this.node = NodeId.of(key.peerId().bytes());
+    this.meters = meters;
+  }
+
+  @Override
+  public Future<Void> open() {
+    return vertx
+        .executeBlocking(this::openMail)
+        .compose(opened -> opened.deploy(vertx, Addresses.of(node)))
+        .compose(kept -> demos.signaling() != null ? serveSignaling() : Future.succeededFuture())
+        .compose(kept -> demos.l2ps() != null ? serveL2ps() : Future.succeededFuture());
+  }
+
+  @Override
+  public Map<String, Listener> listeners() {
+    return listeners;
+  }
+
+  @Override
+  public List<Warning> warnings() {
+    return mail.warnings();
+  }
+
+  /** Disconnects the clients, then closes the mail. */
+  @Override
+  public Future<Void> close() {
+    return Future.join(deployments.stream().map(vertx::undeploy).toList())
+        .transform(ended -> closeMail());
+  }
+
+  private Mail openMail() {
+    Signer signer = new Signer(Bytes.of(key.publicKey().encoded()), key::sign);
+    MailOptions defaults = MailOptions.at(options.data(), options.store(), signer);
+    mail = Mail.open(demos.keeping().in(defaults), options.clock());
+    return mail;
+  }
+
+  private Future<Void> serveSignaling() {
+    SignalingVerticle signaling =
+        new SignalingVerticle(
+            new SignalingServices(
+                demos.signaling(),
+                Addresses.of(node),
+                node.toString(),
+                options.clock(),
+                meters,
+                demos.signaling().bridge() ? dialogs() : null));
+    return serve(DemosProvider.SIGNALING, signaling, demos.signaling().sockets());
+  }
+
+  private Future<Void> serveL2ps() {
+    L2psVerticle l2ps =
+        new L2psVerticle(
+            new L2psServices(
+                demos.l2ps(), Addresses.of(node), node.toString(), options.clock(), meters));
+    return serve(DemosProvider.L2PS, l2ps, demos.l2ps().sockets());
+  }
+
+  private Future<Void> serve(String role, DemosVerticle server, SocketOptions sockets) {
+    return vertx
+        .deployVerticle(server)
+        .onSuccess(
+            deployment -> {
+              deployments.add(deployment);
+              listeners.put(role, new Listener("ws", sockets.host(), server.port()));
+            })
+        .recover(failure -> explained(role, failure))
+        .mapEmpty();
+  }
+
+  /** The bridge signs with the node's key, which is no stranger in a private network. */
+  private Dialogs dialogs() {
+    Author author = new Author(SigningKey.of(key.secret()), SigningString.PLAIN, node);
+    return (to, control, timeMs) ->
+        author.record(timeMs, signed -> Message.dialog(to, BRIDGED_MESSAGE, "", control, signed));
+  }
+
+  private static <T> Future<T> explained(String role, Throwable failure) {
+    return failure instanceof IOException
+        ? Future.failedFuture(
+            new CannotStart("cannot listen for " + role + ": " + failure.getMessage(), failure))
+        : Future.failedFuture(failure);
+  }
+
+  private Future<Void> closeMail() {
+    if (mail == null) {
+      return Future.succeededFuture();
+    }
+    return mail.undeploy(vertx)
+        // When Vert.x closes, it has undeployed the verticles already.
+        .recover(
+            failure ->
+                failure instanceof IllegalStateException
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(failure))
+        .eventually(
+            () ->
+                vertx.executeBlocking(
+                    () -> {
+                      mail.close();
+                      return null;
+                    }));
+  }
+}

@@ -1,0 +1,133 @@
+package dev.parley.neighbours.demos;
+
+import dev.parley.neighbours.demos.DemosServerOptions.MailRetention;
+import dev.parley.neighbours.demos.server.SocketLimits;
+import dev.parley.neighbours.demos.server.SocketOptions;
+import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
+import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions.Network;
+import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.Settings;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads the tables {@code [demos.…]} of the settings. */
+final class DemosSettings {
+
+  private static final int MAX = 1_000_000;
+  private static final int MAX_MESSAGE_BYTES = 16 << 20;
+  private static final int MAX_PORT = 65_534;
+
+  private final Settings settings;
+  private final String table;
+
+  private DemosSettings(Settings settings, String server) {
+    this.settings = settings;
+    this.table = "demos." + server + ".";
+  }
+
+  static DemosServerOptions read(Settings settings) {
+    return new DemosServerOptions(
+        new DemosSettings(settings, "signaling").signaling(),
+        new DemosSettings(settings, "l2ps").l2ps(),
+        new DemosSettings(settings, "mail").keeping());
+  }
+
+  private L2psServerOptions l2ps() {
+    L2psServerOptions defaults = L2psServerOptions.DEFAULT;
+    return new L2psServerOptions(
+        sockets(defaults.sockets()),
+        networks(),
+        settings.flag(table + "newest_wins", defaults.newestWins()),
+        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MAX),
+        settings.integer(
+            table + "registrations_per_minute", defaults.registrationsPerMinute(), 0, MAX));
+  }
+
+  private List<Network> networks() {
+    Map<String, Set<String>> members = new LinkedHashMap<>();
+    for (String uid : settings.list(table + "networks", List.of())) {
+      members.put(uid, new LinkedHashSet<>());
+    }
+    for (String member : settings.list(table + "members", List.of())) {
+      int colon = member.indexOf(':');
+      Set<String> network = colon < 0 ? null : members.get(member.substring(0, colon));
+      if (network == null) {
+        throw settings.wrong(
+            table + "members", "must list NETWORK:ADDRESS of networks that are listed too");
+      }
+      network.add(member.substring(colon + 1));
+    }
+    return members.entrySet().stream()
+        .map(network -> network(network.getKey(), network.getValue()))
+        .toList();
+  }
+
+  private Network network(String uid, Set<String> members) {
+    String setting = members.isEmpty() ? "networks" : "members";
+    try {
+      return new Network(uid, members);
+    } catch (IllegalArgumentException e) {
+      throw settings.wrong(table + setting, "must be valid: " + e.getMessage());
+    }
+  }
+
+  private MailRetention keeping() {
+    MailRetention defaults = MailRetention.DEFAULT;
+    return new MailRetention(
+        days("keep_days", defaults.letters(), 1),
+        days("keep_log_days", defaults.log(), 0),
+        settings.integer(table + "recipient_limit", defaults.boxLimit(), 1, MAX),
+        settings.integer(table + "conversation_limit", defaults.conversationLimit(), 1, MAX),
+        settings.integer(table + "names", defaults.nameLimit(), 1, 100 * MAX));
+  }
+
+  private Duration days(String name, Duration otherwise, int least) {
+    return Duration.ofDays(settings.integer(table + name, (int) otherwise.toDays(), least, 36_500));
+  }
+
+  private SignalingServerOptions signaling() {
+    SignalingServerOptions defaults = SignalingServerOptions.DEFAULT;
+    return new SignalingServerOptions(
+        sockets(defaults.sockets()),
+        settings.choice(
+            table + "register_mode",
+            defaults.registerMode(),
+            SignalingServerOptions.RegisterMode.class),
+        settings.flag(table + "offline_keys", defaults.offlineKeys()),
+        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MAX),
+        settings.flag(table + "bridge", defaults.bridge()));
+  }
+
+  private SocketOptions sockets(SocketOptions defaults) {
+    String host = settings.text(table + "host", defaults.host());
+    if (host.isBlank()) {
+      throw settings.wrong(table + "host", "must be a host name or an IP address");
+    }
+    return new SocketOptions(
+        host,
+        settings.integer(table + "port", defaults.port(), 0, MAX_PORT),
+        settings.flag(table + "trust_forwarded_for", defaults.trustForwardedFor()),
+        limits(defaults.limits()));
+  }
+
+  private SocketLimits limits(SocketLimits defaults) {
+    int unsent = settings.size(table + "unsent_limit", (int) defaults.unsentBytes(), 1 << 30);
+    return new SocketLimits(
+        settings.size(table + "message_limit", defaults.messageBytes(), MAX_MESSAGE_BYTES),
+        settings.integer(table + "connections", defaults.sockets(), 1, MAX),
+        settings.integer(table + "connections_per_ip", defaults.socketsPerIp(), 1, MAX),
+        settings.size(table + "arriving_limit", (int) defaults.arrivingBytes(), 1 << 30),
+        unsent,
+        Math.min(unsent, defaults.unsentPerSocket()),
+        defaults.waiting(),
+        settings.integer(table + "connection_rate", defaults.socketRate(), 1, MAX),
+        settings.integer(table + "ip_rate", defaults.ipRate(), 1, MAX),
+        settings.duration(table + "ping_after", defaults.silence(), Duration.ofHours(1)),
+        defaults.pongTimeout(),
+        defaults.arrival());
+  }
+}

@@ -1,0 +1,73 @@
+package dev.parley.neighbours.direct;
+
+import dev.parley.crypto.SigningKey;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Options of a session.
+ *
+ * @param identity a key whose address is proven to the other side, if that is a Parley
+ * @param downloads if absent, files are refused
+ */
+public record DirectOptions(
+    Optional<SigningKey> identity,
+    Optional<Downloads> downloads,
+    Deadlines deadlines,
+    Limits limits) {
+
+  /** No address and no files. */
+  public static final DirectOptions DEFAULT =
+      new DirectOptions(Optional.empty(), Optional.empty(), Deadlines.DEFAULT, Limits.DEFAULT);
+
+  /**
+   * Files from the other side.
+   *
+   * @param directory where accepted ones go
+   * @param maxFile bytes of one that may be offered
+   */
+  public record Downloads(Path directory, long maxFile) {}
+
+  /**
+   * Timeouts for the other side.
+   *
+   * @param keyExchange for the connection, and then for the other side's key
+   * @param frame for a frame, from its first byte to its last
+   * @param silence after which a silent Parley counts as dead; it gets pings before
+   */
+  public record Deadlines(Duration keyExchange, Duration frame, Duration silence) {
+    public static final Deadlines DEFAULT =
+        new Deadlines(Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofSeconds(90));
+  }
+
+  /**
+   * Limits for the other side.
+   *
+   * @param damaged frames, then the session ends
+   * @param unread queued bytes for a slow reader; then sending fails
+   * @param unmarked frames without numbers; then the session ends
+   * @param sessions the most sessions of a server; further ones are refused
+   * @param keyExchanges the most key exchanges at a time; the oldest is dropped
+   */
+  public record Limits(int damaged, int unread, int unmarked, int sessions, int keyExchanges) {
+    public static final Limits DEFAULT = new Limits(100, 1024 * 1024, 1 << 16, 64, 16);
+
+    public Limits withSessions(int sessions) {
+      return new Limits(damaged, unread, unmarked, sessions, keyExchanges);
+    }
+  }
+
+  public DirectOptions withIdentity(SigningKey key) {
+    return new DirectOptions(Optional.of(key), downloads, deadlines, limits);
+  }
+
+  public DirectOptions withDownloads(Path directory, long maxFile) {
+    Downloads files = new Downloads(directory, maxFile);
+    return new DirectOptions(identity, Optional.of(files), deadlines, limits);
+  }
+
+  public DirectOptions withLimits(Limits limits) {
+    return new DirectOptions(identity, downloads, deadlines, limits);
+  }
+}

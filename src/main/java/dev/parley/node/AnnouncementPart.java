@@ -1,0 +1,38 @@
+package dev.parley.node;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Comes last, when everything listens. It logs who may use the node, and gives the node's URL to
+ * the list of nodes and to the first link.
+ */
+record AnnouncementPart(
+    Vertx vertx, ParleyOptions options, StorePart store, P2pPart p2p, HttpPart http)
+    implements NodePart {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AnnouncementPart.class);
+
+  @Override
+  public Future<?> start(Closers closers) {
+    if (!options.roles().isEmpty()) {
+      AccessNotice.of(store.membership()).writeTo(LOG);
+    }
+    return announceUrl().onSuccess(announced -> http.becomeReady());
+  }
+
+  private Future<Void> announceUrl() {
+    if (!store.membership().isPrivate()) {
+      p2p.announce(null);
+      return Future.succeededFuture();
+    }
+    boolean isKnown = http.port() > 0 || http.httpsPort() > 0 || options.membership().url() != null;
+    int port = options.roles().contains(NodeRole.HTTP) ? http.port() : options.http().port();
+    return vertx
+        .executeBlocking(() -> Outside.url(options, port, http.httpsPort()))
+        .onSuccess(found -> p2p.announce(isKnown ? found : null))
+        .compose(store::renewFirstLink);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Bytes;
+import java.util.List;
+
+/**
+ * Asks for counts and hashes of the messages that some chats list to a reader, so that a device
+ * need not fetch what it has. Answered by {@link Answer}.
+ */
+public record Compare(List<Chat> chats) implements Query {
+
+  /** The most rows that one query reads. */
+  public static final int MAX_ROWS = 50_000;
+
+  /**
+   * One chat to compare.
+   *
+   * @param messages the first page; each {@link Part} stands for one page
+   * @param ops the reader's {@link GroupOpsPage#cursor}: empty if it has none, null not to check
+   */
+  public record Chat(Query.Messages messages, Bytes ops) {}
+
+  /**
+   * One page of messages.
+   *
+   * @param hash of the stamps and the first eight bytes of the ids, in the order of the page
+   * @param next as {@link MessagesPage#next}
+   */
+  public record Part(int count, Bytes hash, Bytes next) {}
+
+  /**
+   * The result for one chat.
+   *
+   * @param refusal why the chat cannot be read; null if it can
+   */
+  public record Result(List<Part> parts, boolean hasNewOps, Refusal refusal) {}
+
+  /**
+   * The results for the first chats, as many as {@link #MAX_ROWS} allows.
+   *
+   * @param rows the work that it took
+   */
+  public record Answer(List<Result> results, int rows) {}
+}

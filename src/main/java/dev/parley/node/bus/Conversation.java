@@ -1,0 +1,30 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.ReadPosition;
+
+/**
+ * A conversation in a user's inbox.
+ *
+ * @param peer the other user of a dialog, null otherwise
+ * @param title of a group or channel, empty for a dialog
+ * @param accepted whether the user was active in it; otherwise it is a message request
+ * @param last the newest visible message, null if there is none
+ * @param unread the number of unread messages
+ * @param unreadCapped whether there are more than {@code unread}
+ * @param readPosition the HLC timestamp of the last message read, 0 for none
+ * @param peerRead how far the peer has read, null if unknown and in groups
+ */
+public record Conversation(
+    Hash chat,
+    ChatKind kind,
+    Address peer,
+    String title,
+    boolean accepted,
+    Preview last,
+    int unread,
+    boolean unreadCapped,
+    long readPosition,
+    ReadPosition peerRead) {}

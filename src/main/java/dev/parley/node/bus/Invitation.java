@@ -1,0 +1,86 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * An invitation to a group or to the network, as it is now. Times are in Unix milliseconds.
+ *
+ * @param address of the link's key
+ * @param op the add that made it
+ * @param maker the member for whom a node signed it, or else its author
+ * @param expires {@link #NO_LIMIT} if it never does
+ * @param uses how many may join by it, or {@link #NO_LIMIT}
+ * @param group for an invitation in the roster, the group that the link leads to; may be null
+ * @param ended since when it is not live; 0 if it is live, or if that is not known
+ * @param joined at most {@link #MAX_JOINED} of those who came by it
+ */
+public record Invitation(
+    Address address,
+    Hash op,
+    Address author,
+    Address maker,
+    long created,
+    long expires,
+    long uses,
+    int used,
+    boolean forNodes,
+    boolean forAdmin,
+    Hash group,
+    State state,
+    long ended,
+    List<Address> joined) {
+
+  public static final long NO_LIMIT = Long.MAX_VALUE;
+  public static final int MAX_JOINED = 100;
+
+  /** Whether somebody can join by it, or why not. */
+  public enum State {
+    LIVE(null),
+    EXPIRED(Refusal.INVITATION_EXPIRED),
+    USED_UP(Refusal.INVITATION_USED_UP),
+    REVOKED(Refusal.INVITATION_REVOKED),
+    INVITER_LEFT(Refusal.INVITER_LEFT);
+
+    private final Refusal refusal;
+
+    State(Refusal refusal) {
+      this.refusal = refusal;
+    }
+
+    /** The answer to a join, null if it is live. */
+    public Refusal refusal() {
+      return refusal;
+    }
+
+    /** The name in JSON. */
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The answer to {@link Query.Invitations}.
+   *
+   * @param heads the ops that the next op must name
+   * @param ownAdds the ops that make the reader an admin or a member
+   * @param next the last address if there may be more, null at the end
+   */
+  public record Page(
+      List<Hash> heads, List<Hash> ownAdds, List<Invitation> invitations, Address next) {}
+
+  /** The answer to {@link Query.InvitationOf}. A part is null if the key is no invitation there. */
+  public record Offer(Destination network, Destination group) {}
+
+  /**
+   * A chat that a link leads to.
+   *
+   * @param members of the roster: without the root key
+   */
+  public record Destination(
+      Hash chat, ChatKind kind, String title, int members, Invitation invitation) {}
+}

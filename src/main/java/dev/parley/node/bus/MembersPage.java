@@ -1,0 +1,42 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.Role;
+import java.util.List;
+
+/**
+ * A page of a group's members.
+ *
+ * @param heads the ops that the next op must name
+ * @param next the last address if there may be more, null at the end
+ */
+public record MembersPage(
+    ChatKind kind, String title, List<Hash> heads, List<Member> members, Address next) {
+
+  /**
+   * One member.
+   *
+   * @param since the stamp at which the membership began
+   * @param by the author of the op that gave the user this role
+   * @param inviter if {@code by} is the key of a link: who made the link; otherwise null
+   * @param rank 1 for the most senior admin; 0 for a plain member, and for admins after the first
+   *     1,000
+   * @param read how far the member has read, null if unknown
+   */
+  public record Member(
+      Address address,
+      Role role,
+      long since,
+      Address by,
+      Address inviter,
+      int rank,
+      ReadPosition read) {}
+
+  public MembersPage {
+    heads = List.copyOf(heads);
+    members = List.copyOf(members);
+  }
+}

@@ -1,0 +1,19 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadPosition;
+import java.util.List;
+
+/**
+ * A page of messages.
+ *
+ * @param next the cursor of the last one if there may be more, null at the end
+ * @param peerRead how far the peer of a dialog has read, null if unknown and in groups
+ */
+public record MessagesPage(List<Message> messages, Bytes next, ReadPosition peerRead) {
+
+  public MessagesPage {
+    messages = List.copyOf(messages);
+  }
+}

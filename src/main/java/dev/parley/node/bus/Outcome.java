@@ -1,0 +1,42 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Hash;
+import java.util.List;
+
+/**
+ * The result of one submitted record.
+ *
+ * @param status whether it was new
+ * @param key the record's id or key
+ * @param hlc the HLC timestamp of the stored copy, 0 if refused
+ * @param refusal why it was refused, null otherwise
+ * @param unseen with {@link Refusal#STALE_PREV}: limited ops that the op must also be after
+ */
+public record Outcome(Status status, Hash key, long hlc, Refusal refusal, List<Hash> unseen) {
+
+  /** New, already stored (or a newer version is), or refused. */
+  public enum Status {
+    STORED,
+    KNOWN,
+    REFUSED
+  }
+
+  public static Outcome stored(Hash key, long hlc) {
+    return new Outcome(Status.STORED, key, hlc, null, List.of());
+  }
+
+  public static Outcome known(Hash key, long hlc) {
+    return new Outcome(Status.KNOWN, key, hlc, null, List.of());
+  }
+
+  public static Outcome refused(Hash key, Refusal refusal) {
+    return new Outcome(Status.REFUSED, key, 0, refusal, List.of());
+  }
+
+  /**
+   * The refusal of an op that would take back or void these limited ops without being after them.
+   */
+  public static Outcome lacks(Hash key, List<Hash> unseen) {
+    return new Outcome(Status.REFUSED, key, 0, Refusal.STALE_PREV, List.copyOf(unseen));
+  }
+}

@@ -1,0 +1,11 @@
+package dev.parley.node.bus;
+
+import java.util.List;
+
+/** The answer to a {@link Submission}: one outcome for each record, in the same order. */
+public record Outcomes(List<Outcome> outcomes) {
+
+  public Outcomes {
+    outcomes = List.copyOf(outcomes);
+  }
+}

@@ -1,0 +1,204 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import java.util.List;
+
+/** A query to the store. */
+public sealed interface Query
+    permits Query.Messages,
+        Query.Conversations,
+        Query.ShouldNotify,
+        Query.Members,
+        Query.GroupOps,
+        Query.Invitations,
+        Query.InvitationOf,
+        Query.CurrentRoster,
+        Query.StandingsOf,
+        Query.StoredBy,
+        Query.LargestAuthors,
+        Query.UnusedGroups,
+        Query.MissingWrites,
+        Query.KindOf,
+        Query.IdentityOf,
+        Query.FileOf,
+        Query.LiveFiles,
+        Query.Arrivals,
+        Query.Stats,
+        Query.Condition,
+        Query.IsFormerPerson,
+        Query.NewestMessage,
+        Query.MissingRecords,
+        Compare,
+        Conditions.Check,
+        RosterQuery,
+        SyncQuery {
+
+  /**
+   * Messages of a chat, answered by {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
+   * the reader may not see the group, whether or not it exists.
+   *
+   * @param reader the user who asks
+   * @param chat which chat
+   * @param peer the other user of a dialog, null for a group or channel
+   * @param range which of its messages
+   * @param addressee asks for the messages that are addressed to this user; null for all others
+   */
+  record Messages(Address reader, Hash chat, Address peer, MessageRange range, Address addressee)
+      implements Query {
+    public Messages(Address reader, Hash chat, Address peer, MessageRange range) {
+      this(reader, chat, peer, range, null);
+    }
+  }
+
+  /**
+   * A user's conversations, latest activity first, answered by {@link ConversationsPage}.
+   *
+   * @param only which of them
+   * @param after the cursor of an earlier page, null for the first
+   */
+  record Conversations(Address user, InboxFilter only, int limit, Bytes after) implements Query {}
+
+  /** Which of a user's news deserve a notification, answered by {@link News.Notices}. */
+  record ShouldNotify(Address user, List<News> news) implements Query {}
+
+  /**
+   * The members of a group by address, answered by {@link MembersPage}. Fails with {@link
+   * Refusal#NOT_MEMBER} as {@link Messages} does.
+   *
+   * @param after the last address of an earlier page, null for the first
+   */
+  record Members(Address reader, Hash chat, int limit, Address after) implements Query {}
+
+  /**
+   * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
+   * Refusal#NOT_MEMBER} as {@link Messages} does.
+   *
+   * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
+   */
+  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
+
+  /**
+   * The invitations of a group that have no end, by address, answered by {@link Invitation.Page}.
+   * Only admins get those of others. Fails with {@link Refusal#NOT_MEMBER} as {@link Messages}
+   * does.
+   *
+   * @param after the last address of an earlier page, null for the first
+   */
+  record Invitations(Address reader, Hash chat, int limit, Address after) implements Query {}
+
+  /**
+   * Where the key of a link is an invitation, live or not, answered by {@link Invitation.Offer}.
+   *
+   * @param group the first 16 or more bytes of a group's id; null to look in the roster only
+   */
+  record InvitationOf(Address key, Bytes group) implements Query {}
+
+  /** The roster of the node's network, answered by {@link RosterSummary}. */
+  record CurrentRoster() implements Query {}
+
+  /** What these keys are in the roster, answered by {@link Standing.Page}. */
+  record StandingsOf(List<Address> keys) implements Query {}
+
+  /** Whether a key was a person of the roster and is none now, answered by a {@link Boolean}. */
+  record IsFormerPerson(Address key) implements Query {}
+
+  /** The stamp of the newest message, answered by a {@link Long}; 0 if there is none. */
+  record NewestMessage() implements Query {}
+
+  /**
+   * Asks which records the store lacks, answered by the same query with only those. Messages and
+   * files must be the user's own.
+   *
+   * @param live empty in the question. In the answer: the files whose bytes the node should have
+   */
+  record MissingRecords(
+      Address user, List<Hash> messages, List<Hash> ops, List<Hash> files, List<LiveFile> live)
+      implements Query {}
+
+  /** How many bytes a user stores, answered by a {@link Long}. */
+  record StoredBy(Address user) implements Query {}
+
+  /**
+   * The authors who store the most, answered by {@link Storage}.
+   *
+   * @param only their standing in the roster; null for any
+   */
+  record LargestAuthors(int limit, Standing only) implements Query {}
+
+  /**
+   * The groups that a key has created and that no other person of the network has used, by id,
+   * answered by {@link Storage.Groups}.
+   *
+   * @param after the {@link Storage.Groups#next} of an earlier page, null for the first
+   */
+  record UnusedGroups(Address creator, int limit, Hash after) implements Query {}
+
+  /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
+  record KindOf(Hash chat) implements Query {}
+
+  /** A user's identity, answered by {@link OptionalAnswer.Profile}. */
+  record IdentityOf(Address user) implements Query {}
+
+  /**
+   * A live file, answered by {@link OptionalAnswer.File}.
+   *
+   * @param reader who asks: its author, or a user who may read its chat; null for the node itself
+   */
+  record FileOf(FileRef ref, Address reader) implements Query {}
+
+  /**
+   * All live files, answered by {@link LiveFile.Page}.
+   *
+   * @param after the {@link LiveFile.Page#next} of an earlier page, null for the first
+   */
+  record LiveFiles(FileRef after, int limit) implements Query {}
+
+  /** The records of all users that have reached the node after a cursor, in that order. */
+  record Arrivals(String after) implements Query {
+
+    /**
+     * The answer.
+     *
+     * @param cursor the position after this page; null if the store does not know {@code after}
+     * @param more whether the next page can be read at once
+     */
+    public record Page(List<SignedRecord> records, String cursor, boolean more) {}
+  }
+
+  /** Statistics of the store, answered by {@link StoreStats}. */
+  record Stats() implements Query {}
+
+  /** The condition of the store, answered by {@link StoreCondition}. */
+  record Condition() implements Query {}
+
+  /**
+   * Asks which writes the store does not show yet, answered by the same query with only those. An
+   * op must have taken effect, and may be anybody's. Other records must be the user's own.
+   */
+  record MissingWrites(Address user, List<Write> writes) implements Query {}
+
+  /**
+   * Names a record that was written.
+   *
+   * @param version what a record that replaces it has at least; 0 if none can
+   */
+  record Write(Domain domain, Hash key, long version) {
+
+    public static Write of(SignedRecord record) {
+      long version =
+          switch (record.domain()) {
+            case READS -> ((ReadMark) record).position();
+            case IDENTITY -> record.signed().originTs();
+            case MESSAGES, MEMBERS, FILES -> 0;
+          };
+      return new Write(record.domain(), record.key(), version);
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import java.util.List;
+
+/** Client for queries to the store. For use on one context only. */
+public final class ReaderClient {
+
+  /** A short timeout, so that an extension does not delay the statistics of the store. */
+  private static final DeliveryOptions SOON =
+      new DeliveryOptions().setSendTimeout(400).setLocalOnly(true);
+
+  private final Vertx vertx;
+  private final DeliveryOptions timeout;
+  private final String address;
+  private final String warningsAddress;
+  private final int maxInFlight;
+  private int inFlight;
+
+  /**
+   * @param maxInFlight how many queries may wait; above it, queries fail with {@link
+   *     Refusal#OVERLOADED}
+   */
+  public ReaderClient(Vertx vertx, Addresses addresses, int maxInFlight) {
+    this.vertx = vertx;
+    this.timeout = StoreTimeout.of(vertx);
+    this.address = addresses.reader();
+    this.warningsAddress = addresses.warnings();
+    this.maxInFlight = maxInFlight;
+  }
+
+  public Future<MessagesPage> messages(Query.Messages query) {
+    return ask(query);
+  }
+
+  public Future<Conditions.Changed> check(Conditions.Check query) {
+    return ask(query);
+  }
+
+  public Future<Compare.Answer> compare(Compare query) {
+    return ask(query);
+  }
+
+  public Future<Query.MissingRecords> missingRecords(Query.MissingRecords query) {
+    return ask(query);
+  }
+
+  /** Whether a key was a person of the roster, and is none now. */
+  public Future<Boolean> isFormerPerson(Address key) {
+    return ask(new Query.IsFormerPerson(key));
+  }
+
+  /** The stamp of the newest message, 0 if there is none. */
+  public Future<Long> newestMessage() {
+    return ask(new Query.NewestMessage());
+  }
+
+  public Future<ConversationsPage> conversations(Query.Conversations query) {
+    return ask(query);
+  }
+
+  public Future<News.Notices> shouldNotify(Query.ShouldNotify query) {
+    return ask(query);
+  }
+
+  public Future<MembersPage> members(Query.Members query) {
+    return ask(query);
+  }
+
+  public Future<GroupOpsPage> ops(Query.GroupOps query) {
+    return ask(query);
+  }
+
+  public Future<Invitation.Page> invitations(Query.Invitations query) {
+    return ask(query);
+  }
+
+  public Future<Invitation.Offer> invitationOf(Query.InvitationOf query) {
+    return ask(query);
+  }
+
+  public Future<Query.Arrivals.Page> arrivals(Query.Arrivals query) {
+    return ask(query);
+  }
+
+  public Future<RosterSummary> roster() {
+    return ask(new Query.CurrentRoster());
+  }
+
+  /** The ids of some ops of the roster. */
+  public Future<List<Hash>> rosterOps(RosterQuery query) {
+    return this.<RosterQuery.Ops>ask(query).map(RosterQuery.Ops::ids);
+  }
+
+  /** What these keys are in the roster, in the same order. */
+  public Future<List<Standing>> standings(List<Address> keys) {
+    return this.<Standing.Page>ask(new Query.StandingsOf(keys)).map(Standing.Page::standings);
+  }
+
+  /** How many bytes a user stores, in records of all kinds and from all nodes. */
+  public Future<Long> storedBy(Address user) {
+    return ask(new Query.StoredBy(user));
+  }
+
+  public Future<Storage> largestAuthors(Query.LargestAuthors query) {
+    return ask(query);
+  }
+
+  public Future<Storage.Groups> unusedGroups(Query.UnusedGroups query) {
+    return ask(query);
+  }
+
+  /** The kind of a group, null if there is no such group. */
+  public Future<ChatKind> kindOf(Query.KindOf query) {
+    return this.<OptionalAnswer.Kind>ask(query).map(OptionalAnswer.Kind::kind);
+  }
+
+  /** A user's identity, null if none was published. */
+  public Future<Identity> identityOf(Query.IdentityOf query) {
+    return this.<OptionalAnswer.Profile>ask(query).map(OptionalAnswer.Profile::identity);
+  }
+
+  /** A live file, null if there is none that the reader may read. */
+  public Future<LiveFile> fileOf(Query.FileOf query) {
+    return this.<OptionalAnswer.File>ask(query).map(OptionalAnswer.File::file);
+  }
+
+  public Future<LiveFile.Page> liveFiles(Query.LiveFiles query) {
+    return ask(query);
+  }
+
+  /** A record by its id or key, null if the store does not have it. */
+  public Future<SignedRecord> record(Domain domain, Hash key) {
+    return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
+  }
+
+  /** All records with these keys that the store has. The caller limits their number. */
+  public Future<List<SignedRecord>> records(Domain domain, List<Hash> keys) {
+    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
+        .map(
+            found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
+  }
+
+  /** The writes of a user that the store does not show yet. */
+  public Future<List<Query.Write>> missingWrites(Address user, List<Query.Write> writes) {
+    return this.<Query.MissingWrites>ask(new Query.MissingWrites(user, writes))
+        .map(Query.MissingWrites::writes);
+  }
+
+  /** Statistics of the store, with the warnings of this process. */
+  public Future<StoreStats> stats() {
+    Future<List<Warning>> others =
+        vertx
+            .eventBus()
+            .<Warning.OfProcess>request(warningsAddress, null, SOON)
+            .map(answer -> answer.body().warnings())
+            .otherwise(List.of());
+    return this.<StoreStats>ask(new Query.Stats())
+        .compose(stats -> others.map(warnings -> stats.and(warnings)));
+  }
+
+  /** The condition of the store; fails if it does not answer. */
+  public Future<StoreCondition> condition() {
+    return ask(new Query.Condition());
+  }
+
+  private <T> Future<T> ask(Query query) {
+    if (inFlight >= maxInFlight) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many queries wait"));
+    }
+    inFlight++;
+    return vertx
+        .eventBus()
+        .<T>request(address, query, timeout)
+        .map(Message::body)
+        .onComplete(answer -> inFlight--);
+  }
+}

@@ -1,0 +1,96 @@
+package dev.parley.node.bus;
+
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+
+/** Why the store refuses a record or a query. The ordinal travels as a reply's failure code. */
+public enum Refusal {
+  /** The op is invalid, whoever signs it. */
+  INVALID,
+  /** The op creates a group that exists already. */
+  EXISTS,
+  /** The op names ops that the node lacks, or does not name all required ops. */
+  STALE_PREV,
+  /** The op waits for a replay of its group: submit it again to learn the result. */
+  GROUP_BUSY,
+  /** The group has too many ops for a replay, so this node applies no more of them. */
+  GROUP_FROZEN,
+  NOT_MEMBER,
+  /** In place of {@link #NOT_MEMBER}: the user was a member, or the group was purged. */
+  REMOVED,
+  NOT_ADMIN,
+  NOT_FOUND,
+  /** A join names no invitation of its author, or one that does not permit it. */
+  NOT_INVITED,
+  INVITATION_EXPIRED,
+  INVITATION_USED_UP,
+  INVITATION_REVOKED,
+  /** The author or the inviter of the invitation is no longer in. */
+  INVITER_LEFT,
+  /** An admin has removed the newcomer since the invitation was made. */
+  NEWCOMER_REMOVED,
+  /** With one more member, the group's messages could not be encrypted. */
+  GROUP_FULL,
+  /** The member has too many live invitations, or has asked for too many in a day. */
+  TOO_MANY_INVITATIONS,
+  /** The successor is or was in the roster, or the key to replace is still in it. */
+  KEY_IN_USE,
+  /** The op adds a key that has named a successor. */
+  KEY_RETIRED,
+  /** The key that names a successor came in as one less than a day ago. */
+  SUCCESSOR_TOO_SOON,
+  /** The file or large message does not fit into its author's quota. */
+  QUOTA_EXCEEDED,
+  /** The author is above the quota, and has used up the little that is allowed then. */
+  TOO_FAST_ABOVE_QUOTA,
+  /** The author has written as many ops as a private node takes in a day. */
+  TOO_MANY_OPS,
+  /** The disk is too low for a file or a large message. */
+  DISK_LOW,
+  /** Only the reserve of the disk is free. */
+  DISK_FULL,
+  /** The file is larger than the network allows. */
+  FILE_TOO_LARGE,
+  /** The file was withdrawn, or has a record with another chat or size. */
+  FILE_EXISTS,
+  /** The record was signed so long ago that other nodes would refuse it. */
+  STALE,
+  /** The read position is in the future. */
+  NOT_YET_READ,
+  /** A purge of the network takes the record. */
+  PURGED,
+  /** Another message of its author erases the message. */
+  ERASED,
+  /** The message's {@code until} has passed. */
+  EXPIRED,
+  /** The file is not live. */
+  NO_FILE,
+  /** The bytes are not the piece or the list of this file. */
+  WRONG_PIECE,
+  /** The list or a piece of the file does not fit the size in its record. */
+  WRONG_SIZE,
+  /** A piece came before the list of its file. */
+  LIST_MISSING,
+  /** A queue is full: try again. */
+  OVERLOADED,
+  /** The store cannot read or write, or the node is stopping. The failure's message says why. */
+  UNAVAILABLE;
+
+  private static final Refusal[] ALL = values();
+
+  /** The failure to reply with on the bus. */
+  public ReplyException toException(String detail) {
+    return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, ordinal(), detail);
+  }
+
+  /** The refusal that a failed request carries; null if it failed for another reason. */
+  public static Refusal of(Throwable failure) {
+    if (failure instanceof ReplyException reply
+        && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE
+        && reply.failureCode() >= 0
+        && reply.failureCode() < ALL.length) {
+      return ALL[reply.failureCode()];
+    }
+    return null;
+  }
+}

@@ -1,0 +1,49 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.util.List;
+
+/** A query for the ids of some ops of the roster, by which two nodes compare it. */
+public sealed interface RosterQuery extends Query {
+
+  /** The answer to each of these queries. */
+  record Ops(List<Hash> ids) {}
+
+  /** The heads; none while the node lacks the create. */
+  record Heads() implements RosterQuery {}
+
+  /** Those of these ops that count here, or are in the past of one that counts. */
+  record InTrunk(List<Hash> ids) implements RosterQuery {}
+
+  /**
+   * Some ops and their past, without other ops and their past. Each op follows its past, and comes
+   * as late as the first op that needs it allows. Ids outside the trunk are ignored.
+   */
+  record Past(List<Hash> of, List<Hash> without) implements RosterQuery {}
+
+  /** The ops by which admins first took back the adds of a node; no later ones. */
+  record RemovalsOf(Address node) implements RosterQuery {}
+
+  /** An op by which a key is retired; none if it is not. */
+  record Retiring(Address key) implements RosterQuery {}
+
+  /** A key's leaves with a successor: one for each successor, and at most two. */
+  record LeavesOf(Address key) implements RosterQuery {}
+
+  /**
+   * The same for keys that have been members, by address.
+   *
+   * @param after the last key of an earlier page, null for the first
+   */
+  record Leaves(int keys, Address after) implements RosterQuery {}
+
+  /** Those leaves of admins with a successor that no op of a senior admin is after. */
+  record LeavesWithoutEnd() implements RosterQuery {}
+
+  /** The joins of those whom the root key has invited as admins, and not appointed yet. */
+  record JoinsOfNewAdmins() implements RosterQuery {}
+
+  /** The add of the most senior admin after the root key; none if there is no such admin. */
+  record AddOfFirstAdmin() implements RosterQuery {}
+}

@@ -1,0 +1,48 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NetworkSettings;
+import java.util.List;
+
+/**
+ * A summary of the roster of a private network. The writer publishes it after each change. It does
+ * not list the people, who may be many: {@link Query.StandingsOf} looks them up.
+ *
+ * @param id the network id; null if the node is not private
+ * @param version grows with each change, also across restarts
+ * @param lastRemoval the version in which somebody last lost a role. What was looked up before that
+ *     may be wrong now
+ * @param root the address of the root key; null while the node lacks the roster's create
+ * @param people how many members and admins there are, without the root key
+ */
+public record RosterSummary(
+    Hash id,
+    long version,
+    long lastRemoval,
+    String name,
+    Address root,
+    int people,
+    NetworkSettings settings,
+    List<Node> nodes) {
+
+  /** What a node has that is not private. */
+  public static final RosterSummary NONE =
+      new RosterSummary(null, 0, 0, "", null, 0, NetworkSettings.DEFAULTS, List.of());
+
+  /**
+   * A node of the network.
+   *
+   * @param add the op that made it one, which its own ops must name
+   */
+  public record Node(Address address, Hash add) {}
+
+  public RosterSummary {
+    nodes = List.copyOf(nodes);
+  }
+
+  /** The node with this address, null if it is not in the network. */
+  public Node node(Address address) {
+    return nodes.stream().filter(node -> node.address().equals(address)).findFirst().orElse(null);
+  }
+}

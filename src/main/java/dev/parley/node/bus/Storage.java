@@ -1,0 +1,34 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import java.util.List;
+
+/**
+ * Who stores how much: the answer to {@link Query.LargestAuthors}.
+ *
+ * @param total the bytes of all authors
+ * @param strangers the bytes of those who have no add that counts in the roster
+ * @param authors the largest first
+ */
+public record Storage(long total, long strangers, List<Author> authors) {
+
+  /** An author, and the bytes of all records that the author has signed. */
+  public record Author(Address address, long bytes, Standing standing) {}
+
+  /** A group, with the values from which its id and its creator can be checked. */
+  public record Group(Hash chat, ChatKind kind, Bytes nonce) {}
+
+  /**
+   * The answer to {@link Query.UnusedGroups}.
+   *
+   * @param next null after the last page; a page before it may be empty
+   */
+  public record Groups(List<Group> groups, Hash next) {}
+
+  public Storage {
+    authors = List.copyOf(authors);
+  }
+}

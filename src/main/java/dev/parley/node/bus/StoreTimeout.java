@@ -1,0 +1,20 @@
+package dev.parley.node.bus;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+
+/** How long a request on behalf of a client waits for the store. */
+public final class StoreTimeout {
+
+  /** Shorter than the default idle timeout of HTTP, so that the client still gets the error. */
+  private static final long LOCAL_MS = 20_000;
+
+  /** In a cluster the store's process can die, and nothing tells the requests that wait for it. */
+  private static final long CLUSTER_MS = 5_000;
+
+  private StoreTimeout() {}
+
+  public static DeliveryOptions of(Vertx vertx) {
+    return new DeliveryOptions().setSendTimeout(vertx.isClustered() ? CLUSTER_MS : LOCAL_MS);
+  }
+}

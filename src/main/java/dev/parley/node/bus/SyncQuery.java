@@ -1,0 +1,81 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.sync.Range;
+import java.util.List;
+
+/**
+ * A query from sync to the store.
+ *
+ * @param <A> the type of the answer
+ */
+public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
+
+  /** The most records that a query by short keys looks at: a megabyte of keys. */
+  int MAX_SCANNED = 131_072;
+
+  /** The time before which the records of a domain are deleted; 0 if they never are. */
+  record Cutoff(Domain domain) implements SyncQuery<SyncAnswer.Cutoff> {}
+
+  /** The roots and counts of all trees. */
+  record Roots() implements SyncQuery<SyncAnswer.Roots> {}
+
+  /** The 256 inner nodes of a tree. */
+  record Level1(Domain domain) implements SyncQuery<SyncAnswer.Hashes> {}
+
+  /**
+   * The 256 leaves below each of some inner nodes.
+   *
+   * @param parents numbers of the inner nodes, one byte each
+   */
+  record Leaves(Domain domain, Bytes parents) implements SyncQuery<SyncAnswer.Hashes> {}
+
+  /** The items in some buckets, without records from before the cutoff or from the future. */
+  record Items(Domain domain, List<Integer> buckets, long cutoffMs)
+      implements SyncQuery<SyncAnswer.Items> {
+
+    public Items {
+      buckets = List.copyOf(buckets);
+    }
+  }
+
+  /** Records by key, as many as exist and fit into {@code maxBytes}. */
+  record ByKey(Domain domain, List<Hash> keys, int maxBytes)
+      implements SyncQuery<SyncAnswer.Records> {
+
+    public ByKey {
+      keys = List.copyOf(keys);
+    }
+  }
+
+  /** The digest of each range. */
+  record Digests(Domain domain, List<Range> ranges) implements SyncQuery<SyncAnswer.Digests> {
+    public Digests {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /** The salted short keys of the records in some ranges, up to {@link #MAX_SCANNED}. */
+  record ShortKeys(Domain domain, List<Range> ranges, Bytes salt)
+      implements SyncQuery<SyncAnswer.ShortKeys> {
+    public ShortKeys {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /**
+   * Records by short key, in the order of their positions. The answer is cut at {@code maxBytes},
+   * or after {@link #MAX_SCANNED} records were looked at.
+   */
+  record ByShortKey(Domain domain, List<Range> ranges, Bytes salt, long[] shortKeys, int maxBytes)
+      implements SyncQuery<SyncAnswer.Records> {
+    public ByShortKey {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /** The first records of a range, as many as fit into {@code maxBytes}. */
+  record Scan(Domain domain, Range range, int maxBytes) implements SyncQuery<SyncAnswer.Records> {}
+}

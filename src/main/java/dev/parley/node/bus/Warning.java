@@ -1,0 +1,59 @@
+package dev.parley.node.bus;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A problem that an operator should fix; the node keeps running.
+ *
+ * @param code the kind of problem, for alerts
+ * @param detail what is wrong and what to do, for people
+ */
+public record Warning(Code code, String detail) {
+
+  /** The problems of what runs in this process alone: its extensions and its certificate. */
+  public record OfProcess(List<Warning> warnings) {}
+
+  /** The codes; in health, metrics and {@code GET /node} they are written in lower case. */
+  public enum Code {
+    /** The clock has jumped, and no other source has confirmed the new time yet. */
+    CLOCK_UNCONFIRMED,
+    /** The clock differs from the clocks of most peers. */
+    CLOCK_DIFFERS,
+    /** Acknowledged records were lost. */
+    RECORDS_MISSING,
+    /** A part of the database cannot be read. */
+    TABLE_DAMAGED,
+    /** The last scheduled backup could not be made. */
+    BACKUP_FAILED,
+    /** A group has too many ops for a replay, and cannot be changed. */
+    GROUP_FROZEN,
+    /** HTTPS has no certificate, or an expired one. */
+    NO_CERTIFICATE,
+    /** The certificate for HTTPS expires soon. */
+    CERTIFICATE_EXPIRING,
+    /** The authority issues no certificate because of what DNS has for the domain. */
+    CERTIFICATE_DNS,
+    /** The authority issues no certificate because it does not reach this node. */
+    CERTIFICATE_PORT,
+    /** The authority cannot be reached, or refuses for a reason of its own. */
+    CERTIFICATE_AUTHORITY,
+    /** A file with a certificate or a key cannot be used, read or written. */
+    CERTIFICATE_FILES,
+    /** No peer is connected, although some are expected. */
+    NO_PEERS,
+    /** A bootstrap address belongs to a peer with another id. */
+    WRONG_PEER,
+    /** Sync fails again and again, in this node or with all peers. */
+    SYNC_FAILING,
+    /** Files are missing, and the disk is too full to fetch them. */
+    FILES_PAUSED;
+
+    private final String text = name().toLowerCase(Locale.ROOT);
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package dev.parley.node.bus;
+
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Client that submits records to the writer. The records of one event loop turn are sent as one
+ * message, to save work under load.
+ *
+ * <p>For use on one context only.
+ */
+public final class WriterClient {
+
+  private final Vertx vertx;
+  private final DeliveryOptions timeout;
+  private final String address;
+  private final Source source;
+  private final int maxInFlight;
+  private final Batch applied = new Batch(false);
+  private final Batch durable = new Batch(true);
+  private int inFlight;
+  private Promise<Void> nextSync;
+
+  /**
+   * @param maxInFlight how many records may wait for the writer; above it, submissions fail with
+   *     {@link Refusal#OVERLOADED}
+   */
+  public WriterClient(Vertx vertx, Addresses addresses, Source source, int maxInFlight) {
+    this.vertx = vertx;
+    this.timeout = StoreTimeout.of(vertx);
+    this.address = addresses.writer();
+    this.source = source;
+    this.maxInFlight = maxInFlight;
+  }
+
+  /**
+   * Submits one record.
+   *
+   * @param untilDurable see {@link Submission}
+   * @return the outcome; fails with a {@link Refusal} if the writer is overloaded or unavailable
+   */
+  public Future<Outcome> submit(SignedRecord record, boolean untilDurable) {
+    if (inFlight >= maxInFlight) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
+    }
+    inFlight++;
+    return (untilDurable ? durable : applied).add(record);
+  }
+
+  /** Submits the records that a user hands back. They go together, since ops depend on others. */
+  public Future<List<Outcome>> handBack(Address caller, List<SignedRecord> records) {
+    if (inFlight >= maxInFlight) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
+    }
+    inFlight += records.size();
+    return vertx
+        .eventBus()
+        .<Outcomes>request(address, new Submission(records, Source.DEVICE, false, caller), timeout)
+        .map(answer -> answer.body().outcomes())
+        .andThen(answered -> inFlight -= records.size());
+  }
+
+  /** Completes when the records whose outcomes have arrived so far are durable. */
+  public Future<Void> sync() {
+    if (nextSync == null) {
+      nextSync = Promise.promise();
+      vertx.getOrCreateContext().runOnContext(turn -> sendSync());
+    }
+    return nextSync.future();
+  }
+
+  private void sendSync() {
+    Promise<Void> waiting = nextSync;
+    nextSync = null;
+    Submission nothing = new Submission(List.of(), source, true);
+    vertx.eventBus().request(address, nothing, timeout).<Void>mapEmpty().onComplete(waiting);
+  }
+
+  private final class Batch {
+
+    private final boolean untilDurable;
+    private List<SignedRecord> records = new ArrayList<>();
+    private List<Promise<Outcome>> promises = new ArrayList<>();
+
+    Batch(boolean untilDurable) {
+      this.untilDurable = untilDurable;
+    }
+
+    Future<Outcome> add(SignedRecord record) {
+      Promise<Outcome> promise = Promise.promise();
+      records.add(record);
+      promises.add(promise);
+      if (records.size() == 1) {
+        Context context = vertx.getOrCreateContext();
+        context.runOnContext(turn -> send());
+      }
+      return promise.future();
+    }
+
+    private void send() {
+      List<Promise<Outcome>> waiting = promises;
+      Submission submission = new Submission(records, source, untilDurable);
+      records = new ArrayList<>();
+      promises = new ArrayList<>();
+      vertx
+          .eventBus()
+          .<Outcomes>request(address, submission, timeout)
+          .map(Message::body)
+          .onComplete(
+              answer -> {
+                inFlight -= waiting.size();
+                for (int i = 0; i < waiting.size(); i++) {
+                  if (answer.succeeded()) {
+                    waiting.get(i).complete(answer.result().outcomes().get(i));
+                  } else {
+                    waiting.get(i).fail(answer.cause());
+                  }
+                }
+              });
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The messages that ask for a second node's confirmation of records. */
+package dev.parley.node.bus.confirm;

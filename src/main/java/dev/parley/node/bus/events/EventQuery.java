@@ -1,0 +1,80 @@
+package dev.parley.node.bus.events;
+
+import dev.parley.node.bus.Refusal;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.signal.Signal;
+
+/**
+ * A request to the event feed of the store.
+ *
+ * <p>A stream repeats {@link Read} until a page is {@link EventPage#live}. From then on the feed
+ * sends {@link LiveEvents}. It sends answers and live events from one context, so they arrive in
+ * this order. If a stream's reader is slow, the stream ends with {@link Close}. When the reader has
+ * caught up, it continues with {@link Read} and a new stream number, so that live events still in
+ * flight cannot be mistaken for new ones.
+ */
+public sealed interface EventQuery
+    permits EventQuery.Read,
+        EventQuery.Close,
+        EventQuery.Check,
+        EventQuery.Relay,
+        EventQuery.OlderPosition,
+        EventQuery.Confirm {
+
+  /**
+   * Asks for the events after a cursor, answered by {@link EventPage}.
+   *
+   * @param listener the event bus address that takes the {@link LiveEvents} of this stream
+   * @param stream a number that the listener uses for no other stream
+   * @param after a cursor, null to begin with the next arrival
+   * @param maxBytes the approximate size at which the page ends
+   */
+  record Read(String listener, long stream, Address user, String after, int maxBytes)
+      implements EventQuery {}
+
+  /** Ends a stream. There is no answer. */
+  record Close(String listener, long stream) implements EventQuery {}
+
+  /**
+   * Asks whether the feed still knows a listener, answered by {@link Checked}. A listener with
+   * streams asks every {@link #CHECK_MS}; the feed forgets one that is silent for three times as
+   * long.
+   */
+  record Check(String listener) implements EventQuery {}
+
+  /**
+   * The answer to {@link Check}.
+   *
+   * @param session see {@link EventPage#session}
+   * @param sent the {@link LiveEvents#number} of the last message to the listener, 0 for none
+   * @param cursor the position of every live stream after that message, including idle streams
+   */
+  record Checked(long session, long sent, String cursor) {}
+
+  /**
+   * Hands a fresh and verified signal to the live streams of its chat. The answer is a {@link
+   * Boolean}: false if it came too soon after its author's last one. Fails with {@link
+   * Refusal#NOT_MEMBER} or {@link Refusal#NOT_ADMIN} if the author may not write there.
+   */
+  record Relay(Signal signal) implements EventQuery {}
+
+  /** Asks for the newest {@link Position} whose stamps are all older than this. */
+  record OlderPosition(long ageMs) implements EventQuery {}
+
+  /**
+   * A position in a node's arrival log.
+   *
+   * @param stampMs no record up to there has a later stamp
+   */
+  record Position(String cursor, long stampMs) {
+    public static final Position NONE = new Position(null, 0);
+  }
+
+  /**
+   * Says that the store has all that a sibling had at a {@link Position#cursor}. There is no
+   * answer.
+   */
+  record Confirm(String peerId, String cursor) implements EventQuery {}
+
+  long CHECK_MS = 10_000;
+}

@@ -1,0 +1,51 @@
+package dev.parley.node.bus.events;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.StoreTimeout;
+import dev.parley.protocol.signal.Signal;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
+
+/** Passes fresh and verified signals on to streams and peers. For use on one context only. */
+public final class SignalClient {
+
+  /** The signals that may wait for the store. Further ones fail with {@link Refusal#OVERLOADED}. */
+  private static final int MAX_IN_FLIGHT = 64;
+
+  private final EventBus bus;
+  private final DeliveryOptions timeout;
+  private final Addresses addresses;
+  private int inFlight;
+
+  public SignalClient(Vertx vertx, Addresses addresses) {
+    this.bus = vertx.eventBus();
+    this.timeout = StoreTimeout.of(vertx);
+    this.addresses = addresses;
+  }
+
+  /** For the signal of a peer: see {@link EventQuery.Relay}. */
+  public Future<Boolean> toStreams(Signal signal) {
+    if (inFlight >= MAX_IN_FLIGHT) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many signals wait"));
+    }
+    inFlight++;
+    return bus.<Boolean>request(addresses.events(), new EventQuery.Relay(signal), timeout)
+        .map(Message::body)
+        .onComplete(answer -> inFlight--);
+  }
+
+  /** The same for the signal of a client. If it passes, it also goes to the peers. */
+  public Future<Boolean> toStreamsAndPeers(Signal signal) {
+    return toStreams(signal)
+        .onSuccess(
+            passed -> {
+              if (passed) {
+                bus.send(addresses.signals(), new EventQuery.Relay(signal));
+              }
+            });
+  }
+}

@@ -1,0 +1,34 @@
+package dev.parley.node.bus.files;
+
+import dev.parley.node.bus.LiveFile;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+
+/** A request for the verticle that keeps the bytes of files. See {@link FilesClient}. */
+public sealed interface FileRequest {
+
+  /** The index that stands for the list of a file, where that of a piece is expected. */
+  int LIST = -1;
+
+  /** Answered by {@link FileState}. */
+  record State(LiveFile file) implements FileRequest {}
+
+  /** Reads a piece or the list. Answered by {@link FileBytes}. */
+  record Read(LiveFile file, int index) implements FileRequest {}
+
+  /**
+   * Stores a piece or the list. Answered by whether it was new.
+   *
+   * @param hash the hash of the bytes if a client has sent them; null if a peer has
+   */
+  record Write(LiveFile file, int index, Bytes bytes, Hash hash) implements FileRequest {}
+
+  /**
+   * Publishes {@link FileWanted}, and waits a few seconds for the piece or the list. Answered by
+   * {@link FileBytes}.
+   */
+  record Await(LiveFile file, int index) implements FileRequest {}
+
+  /** Answered by {@link FileStats}. */
+  record Stats() implements FileRequest {}
+}

@@ -1,0 +1,17 @@
+package dev.parley.node.bus.network;
+
+import dev.parley.node.bus.Outcomes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import java.util.List;
+
+/**
+ * Asks the mesh for records that this node does not have yet, to verify and store them. Answered by
+ * the {@link Outcomes} of those that arrived, perhaps none.
+ */
+public record MeshQuery(Domain domain, List<Hash> keys) {
+
+  public MeshQuery {
+    keys = List.copyOf(keys);
+  }
+}

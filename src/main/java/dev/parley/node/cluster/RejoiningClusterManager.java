@@ -1,0 +1,186 @@
+package dev.parley.node.cluster;
+
+import io.vertx.core.Completable;
+import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import io.vertx.ext.cluster.infinispan.InfinispanClusterManager;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.infinispan.manager.DefaultCacheManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Who listens to which address of the event bus: the cluster manager of Vert.x for Infinispan, made
+ * to survive a split. When two parts of a cluster meet again, Infinispan keeps the table of one. So
+ * after each change of members, every member writes its own rows again.
+ */
+final class RejoiningClusterManager extends InfinispanClusterManager {
+
+  private static final String ROUTES = "__vertx.subs";
+
+  /** The caches that the manager expects. */
+  static final List<String> CACHES = List.of(ROUTES, "__vertx.nodeInfo", "__vertx.haInfo");
+
+  private static final long CHECK_EVERY_MS = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RejoiningClusterManager.class);
+
+  private record Row(String address, RegistrationInfo listener) {}
+
+  private final DefaultCacheManager caches;
+  private final Set<Row> own = ConcurrentHashMap.newKeySet();
+  private Vertx vertx;
+  private RegistrationListener router;
+  private long timer = -1;
+  private List<String> knownMembers = List.of();
+
+  /** The topology in which the rows were last written. */
+  private volatile int writtenIn = -1;
+
+  RejoiningClusterManager(DefaultCacheManager caches) {
+    super(caches);
+    this.caches = caches;
+  }
+
+  @Override
+  public void init(Vertx vertx) {
+    super.init(vertx);
+    this.vertx = vertx;
+  }
+
+  @Override
+  public void join(Completable<Void> promise) {
+    super.join(
+        (joined, failure) -> {
+          if (failure == null) {
+            timer = vertx.setPeriodic(CHECK_EVERY_MS, tick -> check());
+          }
+          promise.complete(joined, failure);
+        });
+  }
+
+  /** Infinispan numbers its topologies: each step of a join, a leave or a merge is a new one. */
+  private void check() {
+    if (!isActive() || getNodeInfo() == null) {
+      return;
+    }
+    List<String> members = getNodes();
+    if (!members.equals(knownMembers)) {
+      knownMembers = members;
+      writtenIn = -1;
+      LOG.info("members of the cluster: {}", String.join(", ", members));
+    }
+    int topology =
+        caches
+            .getCache(ROUTES)
+            .getAdvancedCache()
+            .getDistributionManager()
+            .getCacheTopology()
+            .getTopologyId();
+    if (topology != writtenIn) {
+      writtenIn = topology;
+      setNodeInfo(getNodeInfo(), this::retryIfFailed);
+      own.forEach(this::writeAgain);
+      // Rows that came with the table of another member caused no event.
+      router.registrationsLost();
+    }
+  }
+
+  private void writeAgain(Row row) {
+    super.addRegistration(
+        row.address(),
+        row.listener(),
+        (written, failure) -> {
+          retryIfFailed(written, failure);
+          if (!own.contains(row)) {
+            super.removeRegistration(row.address(), row.listener(), (removed, ignored) -> {});
+          }
+        });
+  }
+
+  private void retryIfFailed(Void written, Throwable failure) {
+    if (failure != null) {
+      writtenIn = -1;
+    }
+  }
+
+  @Override
+  public void addRegistration(String address, RegistrationInfo listener, Completable<Void> done) {
+    if (!listener.localOnly()) {
+      own.add(new Row(address, listener));
+    }
+    super.addRegistration(address, listener, done);
+  }
+
+  @Override
+  public void removeRegistration(
+      String address, RegistrationInfo listener, Completable<Void> done) {
+    own.remove(new Row(address, listener));
+    super.removeRegistration(address, listener, done);
+  }
+
+  @Override
+  public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
+    super.getRegistrations(
+        address, (all, failure) -> promise.complete(all == null ? null : ofMembers(all), failure));
+  }
+
+  @Override
+  public synchronized void registrationListener(RegistrationListener router) {
+    this.router = router;
+    super.registrationListener(
+        new RegistrationListener() {
+          @Override
+          public boolean wantsUpdatesFor(String address) {
+            return router.wantsUpdatesFor(address);
+          }
+
+          @Override
+          public void registrationsUpdated(RegistrationUpdateEvent event) {
+            router.registrationsUpdated(
+                new RegistrationUpdateEvent(event.address(), ofMembers(event.registrations())));
+          }
+
+          @Override
+          public void registrationsLost() {
+            router.registrationsLost();
+          }
+        });
+  }
+
+  /** The table that survives a split can have rows of a member that has died meanwhile. */
+  private List<RegistrationInfo> ofMembers(List<RegistrationInfo> listeners) {
+    if (listeners.isEmpty()) {
+      return listeners;
+    }
+    List<String> members = getNodes();
+    return listeners.stream().filter(listener -> members.contains(listener.nodeId())).toList();
+  }
+
+  /** The inherited method calls one that Infinispan 15 no longer has. */
+  @Override
+  public List<String> getNodes() {
+    return caches.getMembers().stream().map(Object::toString).toList();
+  }
+
+  @Override
+  public void leave(Completable<Void> promise) {
+    vertx.cancelTimer(timer);
+    super.leave(
+        (left, failure) ->
+            new Thread(
+                    () -> {
+                      try {
+                        caches.stop();
+                      } finally {
+                        promise.complete(left, failure);
+                      }
+                    },
+                    "parley-leave-cluster")
+                .start());
+  }
+}

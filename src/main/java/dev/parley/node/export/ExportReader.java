@@ -1,0 +1,116 @@
+package dev.parley.node.export;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.SignedRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+
+/** Reads an export file line by line, and checks at its end that it is complete. */
+public final class ExportReader {
+
+  /**
+   * A line between the header and the end line.
+   *
+   * @param record well-formed, but not verified; null if there is a problem
+   */
+  record Line(long number, SignedRecord record, String problem) {}
+
+  private final LineReader lines;
+  private final MessageDigest digest = ExportWriter.sha256();
+  private final Hash network;
+  private String defect;
+
+  /**
+   * Reads the header.
+   *
+   * @throws Malformed if this is no export file that this version can read
+   */
+  public ExportReader(InputStream in) throws IOException {
+    lines = new LineReader(in);
+    long format;
+    LineFields header;
+    try {
+      byte[] line = lines.next();
+      if (line == null) {
+        throw new Malformed("it is missing");
+      }
+      header = LineFields.parse(line);
+      header.oneOf(RecordLine.TYPE, new String[] {ExportWriter.HEADER});
+      format = header.number("format");
+      network = header.has("network") ? header.parsed("network", Hash::parse) : null;
+      hash(line);
+    } catch (Malformed e) {
+      throw new Malformed("the input does not begin with the header of `parley export`");
+    }
+    if (format != ExportWriter.FORMAT) {
+      throw new Malformed(
+          "the file has format %d, and this version reads format %d"
+              .formatted(format, ExportWriter.FORMAT));
+    }
+  }
+
+  /** The private network that the header names; null if it names none. */
+  public Hash network() {
+    return network;
+  }
+
+  /** After the last line: why the file is not as it was written; null if it is. */
+  String defect() {
+    return defect;
+  }
+
+  /** The next line; null after the last one. */
+  Line next() throws IOException {
+    byte[] line = null;
+    try {
+      line = lines.next();
+      if (line == null) {
+        defect = "the file is truncated: no end line follows line " + lines.number();
+        return null;
+      }
+      LineFields fields = LineFields.parse(line);
+      String type = fields.text(RecordLine.TYPE);
+      if (type.equals(ExportWriter.END)) {
+        defect = checkEnd(fields.number("records"), fields.text("sha256"));
+        return null;
+      }
+      return new Line(lines.number(), RecordLine.decode(type, fields), null);
+    } catch (Malformed e) {
+      return new Line(lines.number(), null, e.getMessage());
+    } finally {
+      if (line != null) {
+        hash(line);
+      }
+    }
+  }
+
+  private String checkEnd(long records, String sha256) throws IOException {
+    long end = lines.number();
+    if (hasMore()) {
+      return "the file goes on after its end line, line " + end + "; the rest was not read";
+    }
+    if (records != end - 2) {
+      return "the file was changed: its end line counts %d records, but it has %d"
+          .formatted(records, end - 2);
+    }
+    return HexFormat.of().formatHex(digest.digest()).equals(sha256)
+        ? null
+        : "the file was changed: it does not have the SHA-256 that its end line names";
+  }
+
+  private boolean hasMore() throws IOException {
+    try {
+      return lines.next() != null;
+    } catch (Malformed tooLong) {
+      return true;
+    }
+  }
+
+  private void hash(byte[] line) {
+    digest.update(line);
+    digest.update(ExportWriter.NEWLINE);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.parley.node.export;
+
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.SignedRecord;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.function.Consumer;
+
+/** Writes an export file: a header, a line for each record, and an end line with their digest. */
+public final class ExportWriter {
+
+  static final String HEADER = "parley-export";
+  static final String END = "end";
+  static final int FORMAT = 1;
+  static final byte NEWLINE = '\n';
+
+  /**
+   * The content of the end line.
+   *
+   * @param sha256 of all bytes before that line
+   */
+  public record End(long records, Bytes sha256) {}
+
+  private final Consumer<byte[]> lines;
+  private final MessageDigest digest = sha256();
+  private long records;
+
+  /**
+   * Writes the header.
+   *
+   * @param lines takes each line, and adds a line feed to it
+   * @param network null if the node is not private
+   * @param version of the program
+   */
+  public ExportWriter(Consumer<byte[]> lines, Hash network, String version, long nowMs) {
+    this.lines = lines;
+    JsonWriter json = new JsonWriter(256).object().field(RecordLine.TYPE, HEADER);
+    json.field("format", FORMAT).field("version", version).field("created", nowMs);
+    line((network == null ? json : json.field("network", network)).end().toBytes());
+  }
+
+  public void write(SignedRecord record) {
+    line(RecordLine.encode(record));
+    records++;
+  }
+
+  /** Writes the end line. Without it the file counts as truncated. */
+  public End end() {
+    End end = new End(records, Bytes.of(digest.digest()));
+    JsonWriter json = new JsonWriter(128).object().field(RecordLine.TYPE, END);
+    lines.accept(json.field("records", records).field("sha256", end.sha256()).end().toBytes());
+    return end;
+  }
+
+  private void line(byte[] line) {
+    digest.update(line);
+    digest.update(NEWLINE);
+    lines.accept(line);
+  }
+
+  static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package dev.parley.node.export;
+
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.SignedRecord;
+import java.util.function.Consumer;
+
+/** Writes an export that has no end: lines with records, and between them lines with cursors. */
+public final class FeedWriter {
+
+  private final Consumer<byte[]> lines;
+
+  /**
+   * @param lines takes each line, and adds a line feed to it
+   */
+  public FeedWriter(Consumer<byte[]> lines) {
+    this.lines = lines;
+  }
+
+  public void write(SignedRecord record) {
+    lines.accept(RecordLine.encode(record));
+  }
+
+  /** Writes where a reader can go on that has kept all lines so far. */
+  public void cursor(String cursor) {
+    JsonWriter json = new JsonWriter(64).object().field(RecordLine.TYPE, "cursor");
+    lines.accept(json.field("cursor", cursor).end().toBytes());
+  }
+}

@@ -1,0 +1,164 @@
+package dev.parley.node.export;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
+import dev.parley.protocol.Limits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The fields of one line: a JSON object of strings, integers and short arrays of strings. Each
+ * field can be taken once. All methods throw {@link Malformed}.
+ */
+final class LineFields {
+
+  /** More than any line has. */
+  private static final int MAX_FIELDS = 32;
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          // Names from a hostile file would fill the parser's tables.
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNumberLength(20).maxNameLength(64).build())
+          .build();
+
+  private final Map<String, Object> values = new HashMap<>();
+
+  private LineFields() {}
+
+  static LineFields parse(byte[] line) {
+    LineFields fields = new LineFields();
+    try (JsonParser in = JSON.createParser(Utf8.decode(line, 0, line.length, "the line"))) {
+      if (in.nextToken() != JsonToken.START_OBJECT) {
+        throw notJson();
+      }
+      for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+        fields.put(name, value(in, name));
+      }
+      if (in.nextToken() != null) {
+        throw notJson();
+      }
+      return fields;
+    } catch (IOException e) {
+      throw notJson();
+    }
+  }
+
+  private void put(String name, Object value) {
+    if (values.size() == MAX_FIELDS) {
+      throw new Malformed("it has too many fields");
+    }
+    // Other programs would show another value than the one that was verified.
+    if (values.put(name, value) != null) {
+      throw new Malformed(name, "is there twice");
+    }
+  }
+
+  private static Object value(JsonParser in, String name) throws IOException {
+    return switch (in.nextToken()) {
+      case VALUE_STRING -> in.getText();
+      case VALUE_NUMBER_INT -> in.getLongValue();
+      case START_ARRAY -> strings(in, name);
+      default -> throw wrongType(name);
+    };
+  }
+
+  private static String[] strings(JsonParser in, String name) throws IOException {
+    List<String> items = new ArrayList<>();
+    while (in.nextToken() != JsonToken.END_ARRAY) {
+      if (in.currentToken() != JsonToken.VALUE_STRING) {
+        throw wrongType(name);
+      }
+      if (items.size() == Limits.PREV_OPS) {
+        throw new Malformed(name, "has too many entries");
+      }
+      items.add(in.getText());
+    }
+    return items.toArray(String[]::new);
+  }
+
+  boolean has(String name) {
+    return values.containsKey(name);
+  }
+
+  String text(String name) {
+    return take(name, String.class);
+  }
+
+  /** A string, converted by a parser that throws at invalid input. */
+  <T> T parsed(String name, Function<String, T> parser) {
+    return convert(name, text(name), parser);
+  }
+
+  <T> List<T> list(String name, Function<String, T> parser) {
+    return List.of(take(name, String[].class)).stream()
+        .map(item -> convert(name, item, parser))
+        .toList();
+  }
+
+  /** The constant whose {@code toString} is the field's value. */
+  <T> T oneOf(String name, T[] constants) {
+    String text = text(name);
+    for (T constant : constants) {
+      if (constant.toString().equals(text)) {
+        return constant;
+      }
+    }
+    throw new Malformed(name, "is unknown");
+  }
+
+  long number(String name) {
+    return take(name, Long.class);
+  }
+
+  int oneByte(String name) {
+    long value = number(name);
+    if (value < 0 || value > 255) {
+      throw new Malformed(name, "must be 0 to 255");
+    }
+    return (int) value;
+  }
+
+  /** Throws if a field was not taken: no signature covers it. */
+  void end() {
+    if (!values.isEmpty()) {
+      throw new Malformed(values.keySet().iterator().next(), "is an unknown field");
+    }
+  }
+
+  private <T> T take(String name, Class<T> type) {
+    Object value = values.remove(name);
+    if (value == null) {
+      throw new Malformed(name, "is missing");
+    }
+    if (!type.isInstance(value)) {
+      throw wrongType(name);
+    }
+    return type.cast(value);
+  }
+
+  private static <T> T convert(String name, String text, Function<String, T> parser) {
+    try {
+      return parser.apply(text);
+    } catch (Malformed | IllegalArgumentException e) {
+      throw new Malformed(name, "is invalid");
+    }
+  }
+
+  private static Malformed wrongType(String name) {
+    return new Malformed(name, "has the wrong type");
+  }
+
+  private static Malformed notJson() {
+    return new Malformed("it is not one JSON object");
+  }
+}

@@ -1,0 +1,96 @@
+package dev.parley.node.files;
+
+import dev.parley.protocol.FileRef;
+import dev.parley.protocol.Pieces;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.function.LongConsumer;
+
+/**
+ * The result of hashing all pieces of a file on the disk. A node may be writing the file meanwhile.
+ *
+ * @param size of the whole file; 0 if it is missing or its beginning is damaged
+ * @param sound the pieces that match the list
+ * @param damaged the pieces that were synced, and do not match
+ * @param defect why nothing of the file can be used; null if it can, or is missing
+ */
+public record FileCheck(long size, BitSet sound, BitSet damaged, String defect) {
+
+  /**
+   * Checks a file.
+   *
+   * @param progress gets the length of each piece that was read
+   */
+  public static FileCheck of(Path path, FileRef ref, LongConsumer progress) throws IOException {
+    return copy(path, ref, null, progress);
+  }
+
+  /** The same, and writes the list and the sound pieces to an empty file, unless that is null. */
+  public static FileCheck copy(Path path, FileRef ref, FileChannel to, LongConsumer progress)
+      throws IOException {
+    BitSet sound = new BitSet();
+    BitSet damaged = new BitSet();
+    try (StoredFile from = open(path)) {
+      if (from == null) {
+        return new FileCheck(0, sound, damaged, null);
+      }
+      byte[] list = from.list(ref.id());
+      StoredFile copy = to == null ? null : StoredFile.create(to, from.size(), list);
+      for (int index : from.marked().stream().toArray()) {
+        // A piece that a power failure has cut off was never claimed, so it is only missing.
+        boolean isSynced = from.mark(index) == StoredFile.SYNCED;
+        byte[] piece = from.verifiedPiece(index);
+        sound.set(index, piece != null);
+        damaged.set(index, piece == null && isSynced);
+        if (piece != null && copy != null) {
+          copy.put(index, piece, StoredFile.SYNCED);
+        }
+        progress.accept(Pieces.length(from.size(), index));
+      }
+      return new FileCheck(from.size(), sound, damaged, null);
+    } catch (StoredFile.Damaged e) {
+      return new FileCheck(0, sound, damaged, e.getMessage());
+    }
+  }
+
+  /** What a file claims to have, without reading its pieces. */
+  public static FileCheck claimed(Path path) throws IOException {
+    try (StoredFile file = open(path)) {
+      return file == null
+          ? new FileCheck(0, new BitSet(), new BitSet(), null)
+          : new FileCheck(file.size(), file.marked(), new BitSet(), null);
+    } catch (StoredFile.Damaged e) {
+      return new FileCheck(0, new BitSet(), new BitSet(), e.getMessage());
+    }
+  }
+
+  private static StoredFile open(Path path) throws IOException {
+    // Opening a named pipe would wait for ever.
+    return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+        ? StoredFile.open(path, false)
+        : null;
+  }
+
+  public boolean hasList() {
+    return size > 0;
+  }
+
+  /** The size of the sound pieces. */
+  public long bytes() {
+    return sound.stream().mapToLong(index -> Pieces.length(size, index)).sum();
+  }
+
+  /** What is damaged; null if nothing is. */
+  public String problem() {
+    if (defect != null || damaged.isEmpty()) {
+      return defect;
+    }
+    return damaged.cardinality() == 1
+        ? "piece " + damaged.nextSetBit(0) + " is damaged"
+        : damaged.cardinality() + " pieces are damaged, the first is " + damaged.nextSetBit(0);
+  }
+}

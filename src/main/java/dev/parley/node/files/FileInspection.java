@@ -1,0 +1,133 @@
+package dev.parley.node.files;
+
+import dev.parley.node.store.StoreInspection;
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.protocol.FileRef;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Counts, verifies and repairs the files of a data directory, for commands. */
+public final class FileInspection {
+
+  /**
+   * What a verification has found.
+   *
+   * @param files how many files it has read
+   * @param bytes the size of their sound pieces
+   * @param damaged how many of the files are damaged
+   */
+  public record Summary(long files, long bytes, long damaged) {}
+
+  private final FileDirectory directory;
+
+  public FileInspection(FileDirectory directory) {
+    this.directory = directory;
+  }
+
+  /** What the files take. The node may be running. */
+  public Usage usage() throws IOException {
+    Shards shards = new Shards(directory);
+    Usage usage = Usage.NONE;
+    for (int shard = 0; shard < FileDirectory.SHARDS; shard++) {
+      for (FileRef ref : directory.list(shard)) {
+        usage = usage.plus(shards.measure(ref));
+      }
+    }
+    return usage;
+  }
+
+  /** The size of the pieces of live files that the node lacks. The node may be running. */
+  public long missingBytes(StoreOptions store) {
+    LongAdder missing = new LongAdder();
+    StoreInspection.liveFiles(
+        store,
+        file -> {
+          try {
+            FileCheck found = FileCheck.claimed(directory.file(file.ref()));
+            missing.add(file.size() - (found.size() == file.size() ? found.bytes() : 0));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+    return missing.sum();
+  }
+
+  /**
+   * Hashes every piece. The node may be running. A missing piece is no damage.
+   *
+   * @param problems gets the place and the problem of each damaged file
+   */
+  public Summary verify(BiConsumer<String, String> problems) throws IOException {
+    long files = 0;
+    long bytes = 0;
+    long damaged = 0;
+    for (int shard = 0; shard < FileDirectory.SHARDS; shard++) {
+      for (FileRef ref : directory.list(shard)) {
+        FileCheck found = check(ref);
+        files += found.hasList() || found.defect() != null ? 1 : 0;
+        bytes += found.bytes();
+        if (found.problem() != null) {
+          damaged++;
+          problems.accept(FileDirectory.pathInData(ref), found.problem());
+        }
+      }
+    }
+    return new Summary(files, bytes, damaged);
+  }
+
+  /** A file that cannot be read stops no other. */
+  private FileCheck check(FileRef ref) {
+    try {
+      return FileCheck.of(directory.file(ref), ref, bytes -> {});
+    } catch (IOException e) {
+      return new FileCheck(0, new BitSet(), new BitSet(), "it cannot be read: " + e);
+    }
+  }
+
+  /**
+   * Drops what is damaged, so that the node fetches it again. The node must be stopped. A file that
+   * cannot be read is only reported, since the cause may be a permission.
+   *
+   * @param out receives a line for each damaged file
+   */
+  public void repair(Consumer<String> out) throws IOException {
+    for (int shard = 0; shard < FileDirectory.SHARDS; shard++) {
+      for (FileRef ref : directory.list(shard)) {
+        try {
+          String problem = drop(ref);
+          if (problem != null) {
+            out.accept(
+                FileDirectory.pathInData(ref)
+                    + ": "
+                    + problem
+                    + "; dropped, to be fetched from peers");
+          }
+        } catch (IOException e) {
+          out.accept(FileDirectory.pathInData(ref) + " cannot be repaired: " + e);
+        }
+      }
+    }
+  }
+
+  private String drop(FileRef ref) throws IOException {
+    Path path = directory.file(ref);
+    FileCheck found = FileCheck.of(path, ref, bytes -> {});
+    if (found.defect() != null) {
+      Files.delete(path);
+    } else if (!found.damaged().isEmpty()) {
+      try (StoredFile file = StoredFile.open(path, true)) {
+        for (int index : found.damaged().stream().toArray()) {
+          file.setMark(index, StoredFile.ABSENT);
+        }
+        file.force();
+      }
+    }
+    return found.problem();
+  }
+}

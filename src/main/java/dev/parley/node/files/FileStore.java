@@ -1,0 +1,316 @@
+package dev.parley.node.files;
+
+import static dev.parley.node.bus.files.FileRequest.LIST;
+
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.files.FileState;
+import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.files.FileWanted;
+import dev.parley.node.store.db.Durability;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.FileRef;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Pieces;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads and writes the bytes of files. All methods block on the disk, and any thread may call them.
+ * No file stays open between two calls. A refusal is thrown as {@link Refusal#toException}.
+ */
+public final class FileStore {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FileStore.class);
+
+  private interface Action<T> {
+    T on(StoredFile file) throws IOException;
+  }
+
+  private final FileDirectory directory;
+  private final Liveness liveness;
+  private final Durability durability;
+  private final FreeSpace space;
+  private final Shards shards;
+  private final Syncer syncer;
+  private final Collector collector;
+  private final LongAdder writtenBytes = new LongAdder();
+  private final LongAdder readBytes = new LongAdder();
+  private final LongAdder damaged = new LongAdder();
+  private volatile Consumer<FileWanted> dropped = wanted -> {};
+
+  public FileStore(
+      FileDirectory directory, Liveness liveness, Durability durability, FreeSpace space) {
+    this.directory = directory;
+    this.liveness = liveness;
+    this.durability = durability;
+    this.space = space;
+    this.shards = new Shards(directory);
+    this.syncer = new Syncer(directory, shards);
+    this.collector = new Collector(directory, shards, syncer, liveness);
+  }
+
+  /** Sets who learns that something damaged was dropped, and must be fetched again. */
+  public void onDropped(Consumer<FileWanted> listener) {
+    dropped = listener;
+  }
+
+  public Collector collector() {
+    return collector;
+  }
+
+  Syncer syncer() {
+    return syncer;
+  }
+
+  /** It does not hash the list: one small request of a peer asks for the state of many files. */
+  public FileState state(LiveFile file) throws IOException {
+    int pieces = Pieces.count(file.size());
+    return with(
+        file,
+        FileState.nothing(pieces),
+        stored -> {
+          BitSet written = stored.marked(StoredFile.WRITTEN);
+          for (int index : written.stream().toArray()) {
+            has(file, stored, index);
+          }
+          return new FileState(pieces, true, Bytes.of(stored.marked().toByteArray()));
+        });
+  }
+
+  /** A piece or the list; null if the node lacks it. */
+  public Bytes read(LiveFile file, int index) throws IOException {
+    if (index == LIST) {
+      return with(file, null, stored -> Bytes.of(stored.list(file.ref().id())));
+    }
+    return isPiece(file, index) ? with(file, null, stored -> piece(file, stored, index)) : null;
+  }
+
+  private Bytes piece(LiveFile file, StoredFile stored, int index) throws IOException {
+    if (stored.mark(index) == StoredFile.ABSENT) {
+      return null;
+    }
+    byte[] piece = stored.piece(index);
+    if (piece == null) {
+      drop(file, stored, index);
+      return null;
+    }
+    readBytes.add(piece.length);
+    return Bytes.of(piece);
+  }
+
+  /**
+   * Checks a piece or the list, and stores it. Returns whether it was new.
+   *
+   * @param known the hash of the bytes if a client has sent them; null if a peer has
+   */
+  public boolean write(LiveFile file, int index, Bytes bytes, Hash known) throws IOException {
+    if (bytes.length() > Pieces.PIECE_BYTES || index != LIST && !isPiece(file, index)) {
+      throw Refusal.WRONG_PIECE.toException("the file has no such piece");
+    }
+    Hash hash = known == null ? Hash.of(Blake3.hash(bytes.view())) : known;
+    boolean isNew;
+    try {
+      isNew =
+          index == LIST
+              ? writeList(file, bytes, hash, known == null ? bytes.length() : file.size())
+              : writePiece(file, index, bytes, hash);
+    } catch (IOException e) {
+      if (isDiskFull(e)) {
+        throw diskLow();
+      }
+      throw e;
+    }
+    // Also for a repeat, since the first request may still be waiting for its sync.
+    if (durability == Durability.ALWAYS || syncer.isBehind()) {
+      syncer.sync(file.ref());
+    }
+    return isNew;
+  }
+
+  private boolean writeList(LiveFile file, Bytes list, Hash hash, long room) throws IOException {
+    FileRef ref = file.ref();
+    if (!hash.equals(ref.id())) {
+      throw Refusal.WRONG_PIECE.toException("the list does not match the file id");
+    }
+    if (list.length() != Pieces.count(file.size()) * Hash.LENGTH) {
+      throw Refusal.WRONG_SIZE.toException("the list does not fit the size");
+    }
+    synchronized (shards.of(ref)) {
+      if (read(file, LIST) != null) {
+        return false;
+      }
+      // The collector may have looked at this file since the caller has asked.
+      requireLive(file);
+      if (!space.has(room)) {
+        throw diskLow();
+      }
+      if (shards.usage().files() >= space.maxFiles()) {
+        throw Refusal.DISK_LOW.toException("the disk has too many files");
+      }
+      collector.delete(ref);
+      create(file, list);
+      shards.of(ref).add(ref, new Usage(1, 0, 0));
+      syncer.created(ref);
+      return true;
+    }
+  }
+
+  private void create(LiveFile file, Bytes list) throws IOException {
+    Path unfinished = directory.unfinished(file.ref());
+    Files.createDirectories(unfinished.getParent());
+    try {
+      try (FileChannel channel =
+          FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        StoredFile.create(channel, file.size(), list.view());
+      }
+      Files.move(unfinished, directory.file(file.ref()), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      Files.deleteIfExists(unfinished);
+      throw e;
+    }
+  }
+
+  private boolean writePiece(LiveFile file, int index, Bytes piece, Hash hash) throws IOException {
+    Boolean isNew =
+        with(
+            file,
+            null,
+            stored -> {
+              if (!stored.names(index, hash.view())) {
+                // Blame the sender only if the list is sound.
+                stored.list(file.ref().id());
+                throw Refusal.WRONG_PIECE.toException("the piece does not match the list");
+              }
+              if (piece.length() != Pieces.length(file.size(), index)) {
+                throw Refusal.WRONG_SIZE.toException("the piece does not fit the size");
+              }
+              if (has(file, stored, index)) {
+                return false;
+              }
+              add(file.ref(), stored, index, piece);
+              return true;
+            });
+    if (isNew == null) {
+      requireLive(file);
+      throw Refusal.LIST_MISSING.toException("the node lacks the list");
+    }
+    return isNew;
+  }
+
+  private void add(FileRef ref, StoredFile stored, int index, Bytes piece) throws IOException {
+    if (!space.has(piece.length())) {
+      throw diskLow();
+    }
+    try {
+      stored.put(index, piece.view(), StoredFile.WRITTEN);
+    } catch (IOException e) {
+      stored.trim();
+      throw e;
+    }
+    syncer.written(ref, index);
+    shards.of(ref).add(ref, new Usage(0, piece.length(), 0));
+    writtenBytes.add(piece.length());
+  }
+
+  /** Checks a piece that an earlier run has written but not synced, before it is claimed. */
+  private boolean has(LiveFile file, StoredFile stored, int index) throws IOException {
+    byte mark = stored.mark(index);
+    if (mark != StoredFile.WRITTEN || syncer.knows(file.ref(), index)) {
+      return mark != StoredFile.ABSENT;
+    }
+    if (stored.piece(index) == null) {
+      drop(file, stored, index);
+      return false;
+    }
+    syncer.written(file.ref(), index);
+    return true;
+  }
+
+  private void drop(LiveFile file, StoredFile stored, int index) throws IOException {
+    LOG.warn("piece {} of {} is damaged: dropped it", index, directory.file(file.ref()));
+    stored.setMark(index, StoredFile.ABSENT);
+    syncer.dropped(file.ref(), index);
+    shards.of(file.ref()).add(file.ref(), new Usage(0, -Pieces.length(file.size(), index), 0));
+    damaged.increment();
+    dropped.accept(new FileWanted(file, index));
+  }
+
+  /** Runs an action under the lock of a file, if the disk has that file with this size. */
+  private <T> T with(LiveFile file, T absent, Action<T> action) throws IOException {
+    FileRef ref = file.ref();
+    synchronized (shards.of(ref)) {
+      try (StoredFile stored = open(ref)) {
+        return stored == null || stored.size() != file.size() ? absent : action.on(stored);
+      } catch (StoredFile.Damaged e) {
+        LOG.warn("dropped {}: {}", directory.file(ref), e.getMessage());
+        collector.delete(ref);
+        damaged.increment();
+        dropped.accept(new FileWanted(file, LIST));
+        return absent;
+      }
+    }
+  }
+
+  private StoredFile open(FileRef ref) throws IOException {
+    StoredFile stored = StoredFile.open(directory.file(ref), true);
+    if (stored != null || !Files.exists(directory.held(ref))) {
+      return stored;
+    }
+    // The purge of this file was undone, and the collector has not seen that yet.
+    collector.check(ref);
+    return StoredFile.open(directory.file(ref), true);
+  }
+
+  private void requireLive(LiveFile file) {
+    LiveFile now = liveness.find(file.ref());
+    if (now == null || now.size() != file.size()) {
+      throw Refusal.NO_FILE.toException("the file is not live");
+    }
+  }
+
+  /** Makes all that was written survive a power failure. */
+  public void sync() {
+    syncer.syncAll();
+  }
+
+  public FileStats stats() {
+    Usage usage = shards.usage();
+    return new FileStats(
+        usage.files(),
+        usage.bytes(),
+        usage.heldBytes(),
+        writtenBytes.sum(),
+        readBytes.sum(),
+        damaged.sum(),
+        collector.freed(),
+        !space.has(Pieces.PIECE_BYTES) || usage.files() >= space.maxFiles());
+  }
+
+  private static boolean isPiece(LiveFile file, int index) {
+    return index >= 0 && index < Pieces.count(file.size());
+  }
+
+  /** Java has no error code for it. Free space says nothing about quotas and inodes. */
+  private boolean isDiskFull(IOException failure) {
+    String reason = Objects.toString(failure.getMessage(), "");
+    return reason.contains("No space left")
+        || reason.contains("quota exceeded")
+        || !space.has(Pieces.PIECE_BYTES);
+  }
+
+  private static RuntimeException diskLow() {
+    return Refusal.DISK_LOW.toException("there is too little free disk space for files");
+  }
+}

@@ -1,0 +1,221 @@
+package dev.parley.node.files;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.FilesChanged;
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.files.FileBytes;
+import dev.parley.node.bus.files.FileRequest;
+import dev.parley.node.bus.files.FileWanted;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.Durability;
+import dev.parley.node.store.db.StoreOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.eventbus.Message;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers {@link FileRequest}s. It runs on an event loop, and leaves hashing and the disk to
+ * threads of its own, so that files never take a thread from messages.
+ */
+public final class FilesVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FilesVerticle.class);
+
+  /** How long a reader waits for a missing piece: less than a request in a cluster may take. */
+  public static final Duration READER_WAIT = Duration.ofSeconds(3);
+
+  /** Above either limit, requests fail with {@link Refusal#OVERLOADED}. */
+  static final int MAX_QUEUED = 4_096;
+
+  static final int MAX_QUEUED_BYTES = 32 << 20;
+
+  private static final int THREADS = 4;
+
+  /** Without syncs, each start would have to check all pieces. */
+  private static final Duration RARE_SYNC = Duration.ofSeconds(30);
+
+  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final Addresses addresses;
+  private final FileStore files;
+  private final Liveness liveness;
+  private final long syncMs;
+  private final long waitMs;
+  private final Promise<Void> drained = Promise.promise();
+  private WorkerExecutor workers;
+  private WorkerExecutor background;
+  private CollectorSchedule collector;
+  private Waiters waiters;
+  private Future<?> syncing = Future.succeededFuture();
+  private boolean syncIsDue;
+  private int queued;
+  private long queuedBytes;
+  private boolean stopping;
+  private long quietUntilNanos = System.nanoTime();
+
+  FilesVerticle(
+      Addresses addresses, FileStore files, Liveness liveness, Duration sync, Duration wait) {
+    this.addresses = addresses;
+    this.files = files;
+    this.liveness = liveness;
+    this.syncMs = Math.max(1, sync.toMillis());
+    this.waitMs = wait.toMillis();
+  }
+
+  /** The files of a store. Undeploy the verticle before the store is closed. */
+  public static FilesVerticle of(
+      Addresses addresses, FileDirectory directory, Store store, StoreOptions options) {
+    Liveness liveness = new StoreLiveness(store);
+    FreeSpace space = FreeSpace.of(directory, options.minFreeDiskBytes());
+    FileStore files = new FileStore(directory, liveness, options.durability(), space);
+    boolean isRare = options.durability() == Durability.NEVER;
+    return new FilesVerticle(
+        addresses, files, liveness, isRare ? RARE_SYNC : options.flushInterval(), READER_WAIT);
+  }
+
+  @Override
+  public Future<?> start() {
+    workers = vertx.createSharedWorkerExecutor(addresses.files(), THREADS);
+    // One thread syncs, and one collects.
+    background =
+        vertx.createSharedWorkerExecutor(addresses.files() + ".background", 2, 1, TimeUnit.HOURS);
+    waiters = new Waiters(vertx, waitMs);
+    collector = new CollectorSchedule(files.collector(), liveness, background);
+    files.onDropped(this::want);
+    return Future.all(
+            vertx.eventBus().<FileRequest>consumer(addresses.files(), this::answer).completion(),
+            vertx
+                .eventBus()
+                .<FilesChanged>consumer(
+                    addresses.filesChanged(), event -> collector.changed(event.body()))
+                .completion())
+        .onSuccess(listening -> collector.start(vertx));
+  }
+
+  @Override
+  public Future<?> stop() {
+    stopping = true;
+    if (queued == 0) {
+      drained.tryComplete();
+    }
+    return Future.join(drained.future(), collector.stop(), syncing).eventually(this::sync);
+  }
+
+  private void answer(Message<FileRequest> message) {
+    perform(message.body()).onSuccess(message::reply).onFailure(cause -> fail(message, cause));
+  }
+
+  private Future<?> perform(FileRequest request) {
+    if (request instanceof FileRequest.Write write) {
+      return run(
+              write.bytes().length(),
+              () -> files.write(write.file(), write.index(), write.bytes(), write.hash()))
+          .onSuccess(isNew -> waiters.arrived(write.file().ref(), write.index()));
+    }
+    if (request instanceof FileRequest.Read read) {
+      return read(read.file(), read.index());
+    }
+    if (request instanceof FileRequest.Await await) {
+      return await(await.file(), await.index());
+    }
+    if (request instanceof FileRequest.State state) {
+      return run(0, () -> files.state(state.file()));
+    }
+    return run(0, files::stats);
+  }
+
+  private Future<FileBytes> read(LiveFile file, int index) {
+    return run(0, () -> new FileBytes(files.read(file, index)));
+  }
+
+  /** Begins to wait before it reads, since the piece may arrive in between. */
+  private Future<FileBytes> await(LiveFile file, int index) {
+    Promise<Boolean> arrival = waiters.add(file.ref(), index);
+    return read(file, index)
+        .compose(
+            found -> {
+              if (found.bytes() != null) {
+                return Future.succeededFuture(found);
+              }
+              want(new FileWanted(file, index));
+              return arrival
+                  .future()
+                  .compose(arrived -> arrived ? read(file, index) : Future.succeededFuture(found));
+            })
+        .onComplete(answered -> arrival.tryComplete(false));
+  }
+
+  private void want(FileWanted wanted) {
+    vertx.eventBus().publish(addresses.filesWanted(), wanted);
+  }
+
+  private <T> Future<T> run(int bytes, Callable<T> work) {
+    if (stopping) {
+      return Future.failedFuture(Refusal.UNAVAILABLE.toException("the node is stopping"));
+    }
+    if (queued >= MAX_QUEUED || bytes > 0 && queuedBytes + bytes > MAX_QUEUED_BYTES) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many pieces wait"));
+    }
+    queued++;
+    queuedBytes += bytes;
+    return workers
+        .executeBlocking(work, false)
+        .andThen(
+            done -> {
+              queuedBytes -= bytes;
+              if (--queued == 0 && stopping) {
+                drained.tryComplete();
+              }
+              scheduleSync();
+            });
+  }
+
+  private void scheduleSync() {
+    if (syncIsDue || stopping || !files.syncer().hasWork()) {
+      return;
+    }
+    syncIsDue = true;
+    vertx.setTimer(
+        syncMs,
+        timer -> {
+          if (!stopping) {
+            syncing = sync().andThen(done -> syncIsDue = false).andThen(done -> scheduleSync());
+          }
+        });
+  }
+
+  private Future<Void> sync() {
+    if (!files.syncer().hasWork()) {
+      return Future.succeededFuture();
+    }
+    return background.executeBlocking(
+        () -> {
+          files.sync();
+          return null;
+        },
+        false);
+  }
+
+  /** A failing disk is met again and again, so it is logged rarely. */
+  private void fail(Message<FileRequest> message, Throwable cause) {
+    Refusal refusal = Refusal.of(cause);
+    if (refusal != null) {
+      message.fail(refusal.ordinal(), cause.getMessage());
+      return;
+    }
+    if (System.nanoTime() - quietUntilNanos >= 0) {
+      quietUntilNanos = System.nanoTime() + QUIET_NANOS;
+      LOG.error("cannot read or write a file: {}", cause.toString());
+    }
+    message.fail(
+        Refusal.UNAVAILABLE.ordinal(), "the node cannot read or write files; its log says why");
+  }
+}

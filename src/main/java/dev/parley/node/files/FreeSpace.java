@@ -1,0 +1,53 @@
+package dev.parley.node.files;
+
+import dev.parley.base.DiskSpace;
+import dev.parley.node.store.db.DiskGuard;
+import dev.parley.protocol.Pieces;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/** Says whether files may take more of the disk. Blocks on the disk. */
+@FunctionalInterface
+public interface FreeSpace {
+
+  boolean has(long bytes);
+
+  /** How many files the disk may hold. */
+  default long maxFiles() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
+   * Java cannot count free inodes. So files get half of those that ext4 has by default on a disk of
+   * this size, and the database can still create its own files.
+   *
+   * @param diskBytes 0 if unknown
+   */
+  static long maxFilesOn(long diskBytes) {
+    return diskBytes == 0 ? Long.MAX_VALUE : diskBytes / Pieces.MIN_CHARGED_BYTES / 2;
+  }
+
+  /** Leaves as much free as large messages do, so that texts go on when files are refused. */
+  static FreeSpace of(FileDirectory directory, long minFreeDiskBytes) {
+    Path files = directory.path().toAbsolutePath();
+    return new FreeSpace() {
+      @Override
+      public boolean has(long bytes) {
+        Path disk = disk();
+        OptionalLong free = DiskSpace.free(disk);
+        long low = DiskGuard.lowFreeBytes(DiskSpace.total(disk), minFreeDiskBytes);
+        return free.isEmpty() || free.getAsLong() - bytes >= low;
+      }
+
+      @Override
+      public long maxFiles() {
+        return maxFilesOn(DiskSpace.total(disk()));
+      }
+
+      private Path disk() {
+        return Files.isDirectory(files) ? files : files.getParent();
+      }
+    };
+  }
+}

@@ -1,0 +1,45 @@
+package dev.parley.node.files;
+
+import dev.parley.protocol.FileRef;
+import java.util.Set;
+
+/**
+ * The lock for the files of one folder, and their usage. The files are counted while others change,
+ * without holding the lock for long.
+ */
+final class Shard {
+
+  private volatile Usage usage = Usage.NONE;
+
+  /** The files that the running count has not seen yet; null while none runs. */
+  private Set<FileRef> uncounted;
+
+  private Usage counted;
+
+  Usage usage() {
+    return usage;
+  }
+
+  synchronized void add(FileRef ref, Usage change) {
+    usage = usage.plus(change);
+    if (uncounted != null && !uncounted.contains(ref)) {
+      counted = counted.plus(change);
+    }
+  }
+
+  /** Takes ownership of the set. */
+  synchronized void beginCount(Set<FileRef> files) {
+    uncounted = files;
+    counted = Usage.NONE;
+  }
+
+  synchronized void count(FileRef ref, Usage found) {
+    uncounted.remove(ref);
+    counted = counted.plus(found);
+  }
+
+  synchronized void endCount() {
+    usage = counted;
+    uncounted = null;
+  }
+}

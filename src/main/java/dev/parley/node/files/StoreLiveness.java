@@ -1,0 +1,43 @@
+package dev.parley.node.files;
+
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.Query;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.purge.PurgedFiles;
+import dev.parley.protocol.FileRef;
+import java.io.IOException;
+
+/** Asks the store of this process, so that a file is checked and changed under one lock. */
+public final class StoreLiveness implements Liveness {
+
+  private final Store store;
+
+  /** Null if the store keeps no purged records. */
+  private final PurgedFiles purged;
+
+  public StoreLiveness(Store store) {
+    this.store = store;
+    this.purged = store.purgedFiles();
+  }
+
+  @Override
+  public LiveFile find(FileRef ref) {
+    return ((OptionalAnswer.File) store.reads().answer(new Query.FileOf(ref, null))).file();
+  }
+
+  @Override
+  public boolean isReliable() {
+    return store.isSettled();
+  }
+
+  @Override
+  public boolean mayReturn(FileRef ref) throws IOException {
+    return purged != null && purged.contains(ref);
+  }
+
+  @Override
+  public long undoVersion() {
+    return store.health().undoVersion();
+  }
+}

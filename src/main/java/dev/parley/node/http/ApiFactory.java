@@ -1,0 +1,440 @@
+package dev.parley.node.http;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.crypto.Signatures;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.WriterClient;
+import dev.parley.node.bus.events.SignalClient;
+import dev.parley.node.bus.files.FilesClient;
+import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.http.api.CompareApi;
+import dev.parley.node.http.api.FileRecordsApi;
+import dev.parley.node.http.api.GroupKindCache;
+import dev.parley.node.http.api.GroupOpsApi;
+import dev.parley.node.http.api.GroupsApi;
+import dev.parley.node.http.api.HandBackApi;
+import dev.parley.node.http.api.MessagesApi;
+import dev.parley.node.http.api.NodeApi;
+import dev.parley.node.http.api.OpsBody;
+import dev.parley.node.http.api.OtherNode;
+import dev.parley.node.http.api.OwnWrites;
+import dev.parley.node.http.api.PiecesApi;
+import dev.parley.node.http.api.RecordSubmitter;
+import dev.parley.node.http.api.RecordsApi;
+import dev.parley.node.http.api.ReplayWaiter;
+import dev.parley.node.http.api.ReplicationMetrics;
+import dev.parley.node.http.api.ReplicationWaiter;
+import dev.parley.node.http.api.SignalsApi;
+import dev.parley.node.http.api.Successors;
+import dev.parley.node.http.api.UsersApi;
+import dev.parley.node.http.events.EventStreams;
+import dev.parley.node.http.events.EventsApi;
+import dev.parley.node.http.events.NodeStatus;
+import dev.parley.node.http.events.StreamMetrics;
+import dev.parley.node.http.events.StreamQuota;
+import dev.parley.node.http.monitor.HealthMonitor;
+import dev.parley.node.http.monitor.MetricsScraper;
+import dev.parley.node.http.monitor.MonitoringApi;
+import dev.parley.node.http.monitor.NodeDescription;
+import dev.parley.node.http.network.EntranceOptions;
+import dev.parley.node.http.network.GuestMailboxes;
+import dev.parley.node.http.network.GuestsApi;
+import dev.parley.node.http.network.InvitationsApi;
+import dev.parley.node.http.network.JoinApi;
+import dev.parley.node.http.network.Members;
+import dev.parley.node.http.network.NetworkApi;
+import dev.parley.node.http.network.NodeDirectory;
+import dev.parley.node.http.network.NodeOrigins;
+import dev.parley.node.http.network.PrivateEntrance;
+import dev.parley.node.http.network.RosterVerticle;
+import dev.parley.node.http.network.SuccessorsApi;
+import dev.parley.node.http.operator.AdminApi;
+import dev.parley.node.http.operator.BlockedUsers;
+import dev.parley.node.http.operator.BlockedUsersApi;
+import dev.parley.node.http.operator.DataApi;
+import dev.parley.node.http.operator.HealthVerticle;
+import dev.parley.node.http.operator.LogLevel;
+import dev.parley.node.http.operator.OpenEntrance;
+import dev.parley.node.http.operator.OperatorAccess;
+import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.operator.Operators;
+import dev.parley.node.http.operator.PeerAdminApi;
+import dev.parley.node.http.operator.ReplayGuard;
+import dev.parley.node.http.operator.StorageApi;
+import dev.parley.node.http.pages.Pages;
+import dev.parley.node.http.pages.PagesApi;
+import dev.parley.node.http.pool.Readiness;
+import dev.parley.node.http.push.PushApi;
+import dev.parley.node.http.push.PushMetrics;
+import dev.parley.node.http.push.PushVerticle;
+import dev.parley.node.http.push.SharedSubscriptions;
+import dev.parley.node.http.push.WebPush;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.Siblings;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.ClientIp;
+import dev.parley.node.http.server.Cors;
+import dev.parley.node.http.server.Entrance;
+import dev.parley.node.http.server.ForeignPages;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.http.server.HttpMetrics;
+import dev.parley.node.http.server.PeerUpgrades;
+import dev.parley.node.http.server.RateLimiter;
+import dev.parley.node.http.server.RequestPipeline;
+import dev.parley.node.http.server.WriteLimit;
+import dev.parley.node.http.tls.CertificateMetrics;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.http.tls.TlsPort;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Creates the parts of a node's API and connects them. It keeps the state that all event loops
+ * share, and passes each part only what that part needs.
+ */
+final class ApiFactory {
+
+  private static final int MAX_MONITORING_QUERIES = 100;
+
+  private final Vertx vertx;
+  private final HttpOptions options;
+  private final HttpLimits limitsPerLoop;
+  private final NodeDescription node;
+  private final EntranceOptions entranceOptions;
+  private final Addresses addresses;
+  private final InstantSource clock;
+  private final PrometheusMeterRegistry meters;
+  private final HttpMetrics metrics;
+  private final MetricsScraper scraper;
+  private final StreamQuota streamQuota;
+  private final StreamMetrics streamMetrics;
+  private final ReplicationMetrics replicationMetrics;
+  private final ClientIp clientIp;
+  private final RateLimiter perIp;
+  private final Authenticator authenticator;
+  private final String pageCode = UUID.randomUUID().toString();
+  private final Certificates certificates = new Certificates();
+  private final Operators operators;
+  private final OperatorAccess access;
+  private final LogLevel logLevel;
+  private final WebPush push;
+  private final SharedSubscriptions sharedSubscriptions;
+  private final Readiness readiness;
+  private final Pages pages;
+  private final boolean isPrivate;
+  private final Address self;
+  private final Siblings siblings;
+  private final OwnWrites.Settled settledWrites = new OwnWrites.Settled();
+  private final Members members;
+  private final NodeOrigins nodeOrigins;
+  private final GuestMailboxes guests;
+  private final WriteLimit writeLimit;
+
+  /** Null without HTTPS. */
+  private final TlsPort tls;
+
+  /** Null at a private node. */
+  private final BlockedUsers blocked;
+
+  /** Blocks on the disk. */
+  ApiFactory(
+      Vertx vertx,
+      HttpOptions options,
+      NodeDescription node,
+      OperatorOptions operatorOptions,
+      EntranceOptions entranceOptions,
+      InstantSource clock,
+      PrometheusMeterRegistry meters) {
+    this.vertx = vertx;
+    this.options = options;
+    this.node = node;
+    this.entranceOptions = entranceOptions;
+    this.clock = clock;
+    this.meters = meters;
+    limitsPerLoop = options.limits().dividedBy(options.instances());
+    addresses = node.addresses();
+    metrics = new HttpMetrics(meters, options.limits().memoryBytes());
+    CertificateMetrics.register(meters, certificates, clock);
+    scraper = new MetricsScraper(meters, metrics, clock);
+    streamQuota = new StreamQuota(options.streams(), options.limits().connections());
+    streamMetrics = new StreamMetrics(meters, streamQuota);
+    replicationMetrics = new ReplicationMetrics(meters);
+    clientIp = new ClientIp(options.trustForwardedFor());
+    perIp = new RateLimiter("ip", options.perIp(), System::nanoTime);
+    RateLimiter perAddress = new RateLimiter("address", options.perAddress(), System::nanoTime);
+    isPrivate = options.access() == Access.PRIVATE;
+    self = Signatures.addressOf(node.id());
+    List<OtherNode> configured = isPrivate ? List.of() : options.otherNodes();
+    siblings = new Siblings(node.id(), configured.stream().map(OtherNode::id).toList());
+    members = new Members(self, siblings);
+    authenticator =
+        new Authenticator(
+            new Signatures(Secp256k1.load()),
+            perAddress,
+            perIp,
+            clientIp,
+            isPrivate,
+            members::isCached);
+    operators = Operators.load(operatorOptions);
+    access = new OperatorAccess(authenticator, operators, new ReplayGuard(clock.millis()), clock);
+    logLevel = new LogLevel(vertx, operatorOptions.log());
+    push = WebPush.load(options.push(), options.pool());
+    sharedSubscriptions =
+        new SharedSubscriptions(push.subscriptions(), entranceOptions.pool(), clock);
+    readiness = new Readiness(options.pool());
+    pages = Pages.load(pageCode);
+    nodeOrigins = new NodeOrigins(configured);
+    guests = new GuestMailboxes(vertx, addresses.guests(), entranceOptions.pool(), clock);
+    long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
+    writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
+    tls =
+        options.https().isOn()
+            ? new TlsPort(certificates, options.limits(), options.perIp(), metrics)
+            : null;
+    blocked = isPrivate ? null : BlockedUsers.load(operatorOptions.blockedFile());
+  }
+
+  HttpMetrics metrics() {
+    return metrics;
+  }
+
+  Readiness readiness() {
+    return readiness;
+  }
+
+  TlsPort tls() {
+    return tls;
+  }
+
+  Certificates certificates() {
+    return certificates;
+  }
+
+  Operators operators() {
+    return operators;
+  }
+
+  /** Undoes what an operator has changed for a time. */
+  void close() {
+    logLevel.restore();
+  }
+
+  /** The verticles that work in the background: health checks, notifications, the roster. */
+  List<Deployable> backgroundVerticles() {
+    List<Deployable> verticles = new ArrayList<>();
+    HealthMonitor monitor = new HealthMonitor(options.exposesMetrics(), members::lacksNode);
+    verticles.add(
+        new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel, certificates));
+    if (push.isOn()) {
+      PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
+      verticles.add(
+          new PushVerticle(
+              push,
+              sharedSubscriptions,
+              entranceOptions.pool(),
+              addresses,
+              clock,
+              streamQuota::has,
+              pushMetrics));
+    }
+    if (isPrivate) {
+      verticles.add(
+          new RosterVerticle(
+              addresses, clock, members, guests, streamQuota, push.subscriptions(), readiness));
+    }
+    // Without that setting, a private node allows every origin.
+    if (isPrivate && !options.corsOrigins().isEmpty()) {
+      verticles.add(nodeOrigins.following(addresses, members));
+    }
+    return verticles;
+  }
+
+  /** Creates the event streams of the caller's event loop. */
+  EventStreams streams() {
+    return new EventStreams(
+        vertx,
+        addresses,
+        options.streams(),
+        limitsPerLoop.memoryBytes(),
+        streamQuota,
+        streamMetrics,
+        new NodeStatus.Source(
+            node,
+            new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES),
+            new P2pClient(vertx, addresses, System::nanoTime)),
+        user -> push.subscriptions().seen(user, clock.millis()));
+  }
+
+  /** Creates the whole API for the caller's event loop, on the node's own server. */
+  RequestPipeline api(EventStreams streams) {
+    boolean isLoopback = options.isLocal();
+    boolean redirectsLocalhost = isLoopback && !options.host().equals("::1");
+    return api(streams, isLoopback && options.access() == Access.LOCAL, redirectsLocalhost);
+  }
+
+  /** The same on the server of an application, which may listen anywhere. */
+  RequestPipeline mountedApi(EventStreams streams) {
+    return api(streams, !options.trustForwardedFor() && options.access() == Access.LOCAL, false);
+  }
+
+  private RequestPipeline api(EventStreams streams, boolean isLocal, boolean redirectsLocalhost) {
+    // Most calls have one query at a time.
+    ReaderClient reader = new ReaderClient(vertx, addresses, 2 * limitsPerLoop.inFlight());
+    P2pClient network = new P2pClient(vertx, addresses, System::nanoTime);
+    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
+    addRecords(actions, reader, network);
+    new SignalsApi(authenticator, new SignalClient(vertx, addresses)).addTo(actions);
+    new EventsApi(authenticator, clientIp, streams).addTo(actions);
+    new PushApi(push, sharedSubscriptions, clock, authenticator, clientIp).addTo(actions);
+    new NodeApi(
+            node,
+            options.access(),
+            clock,
+            options.limits().bodyBytes(),
+            options.showPeers(),
+            options.otherNodes(),
+            siblings,
+            operators::contains,
+            authenticator,
+            network,
+            reader)
+        .addTo(actions);
+    new AdminApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
+        .addTo(actions);
+    new DataApi(vertx, addresses, reader, authenticator, access).addTo(actions);
+    new PeerAdminApi(vertx, addresses, access).addTo(actions);
+    new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
+    new StorageApi(authenticator, operators, reader, network).addTo(actions);
+    new PagesApi(vertx, pages, redirectsLocalhost).addTo(actions);
+    new PeerUpgrades(entranceOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
+    new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
+        .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
+    Cors cors = new Cors(options.corsOrigins(), nodeOrigins::contains, request -> isLocal);
+    ForeignPages foreignPages = ForeignPages.ofApi(isLocal, cors, pageCode);
+    Entrance entrance =
+        new OwnWrites(
+            vertx,
+            siblings,
+            settledWrites,
+            authenticator,
+            clientIp,
+            reader,
+            network,
+            user -> isPrivate ? members.isOutsider(reader, user) : Future.succeededFuture(false),
+            entrance(actions, reader));
+    return pipeline(cors, foreignPages, entrance, actions);
+  }
+
+  private Entrance entrance(Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
+    if (!isPrivate) {
+      return new OpenEntrance(blocked, operators, writeLimit, authenticator);
+    }
+    GuestsApi guestsApi = new GuestsApi(authenticator, guests);
+    guestsApi.addTo(actions);
+    return new PrivateEntrance(members, operators, authenticator, reader, guestsApi);
+  }
+
+  private void disconnect(Address user) {
+    push.subscriptions().removeAll(user);
+    streamQuota.endAll(user::equals);
+  }
+
+  /** Whether users should be sent here. */
+  private boolean serves() {
+    return readiness.isReady() && (!isPrivate || members.hasNode());
+  }
+
+  /** Creates the metrics and the probes for the caller's event loop. */
+  RequestPipeline monitoring() {
+    ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
+    P2pClient network = new P2pClient(vertx, addresses, System::nanoTime);
+    Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
+    new MonitoringApi(vertx, node, scraper, reader, network, this::serves).addTo(actions);
+    Cors cors = new Cors(options.corsOrigins(), origin -> false, request -> options.isLocal());
+    // This server is not behind the API's proxy.
+    ForeignPages foreignPages =
+        new ForeignPages(request -> !options.exposesMetrics(), cors, pageCode);
+    return pipeline(cors, foreignPages, Entrance.OPEN, actions);
+  }
+
+  /** Adds the endpoints that read and write records. */
+  private void addRecords(
+      Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader, P2pClient network) {
+    int inFlight = limitsPerLoop.inFlight();
+    // A batch of ops has many records.
+    int opRecords = 10 * OpsBody.MAX_OPS;
+    WriterClient writer = new WriterClient(vertx, addresses, Source.LOCAL, inFlight + opRecords);
+    WriterClient undoing = new WriterClient(vertx, addresses, Source.UNDO, opRecords);
+    ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
+    ReplicationWaiter replication =
+        new ReplicationWaiter(vertx, addresses, writer, reader, replicationMetrics);
+    RecordSubmitter submitter =
+        new RecordSubmitter(authenticator, writer, reader, replays, replication);
+    GroupKindCache kinds = new GroupKindCache(authenticator, reader);
+    new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
+    new FileRecordsApi(authenticator, reader, submitter, kinds, writeLimit).addTo(actions);
+    new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
+    Successors successors = Successors.NONE;
+    if (isPrivate) {
+      SuccessorsApi api =
+          new SuccessorsApi(
+              authenticator, reader, writer, replays, entranceOptions.key(), node.id(), clock);
+      api.addTo(actions);
+      successors = api;
+    }
+    GroupOpsApi ops =
+        new GroupOpsApi(
+            vertx, authenticator, writer, undoing, submitter, replays, successors, clock);
+    ops.addTo(actions);
+    NodeDirectory nodes = new NodeDirectory(reader, network, self, clock);
+    new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
+    new JoinApi(authenticator, reader, ops, members, entranceOptions.joins(), isPrivate)
+        .addTo(actions);
+    if (isPrivate) {
+      new NetworkApi(authenticator, reader, nodes).addTo(actions);
+    } else {
+      NetworkApi.addAbsentTo(actions, authenticator);
+    }
+    FilesClient files = new FilesClient(vertx, addresses, inFlight);
+    new PiecesApi(authenticator, reader, files, options.pool().isOn()).addTo(actions);
+    new RecordsApi(authenticator, reader, files).addTo(actions);
+    new CompareApi(authenticator, reader, node.id()).addTo(actions);
+    WriterClient handingBack = new WriterClient(vertx, addresses, Source.DEVICE, opRecords);
+    new HandBackApi(vertx.getOrCreateContext(), authenticator, handingBack, replays).addTo(actions);
+    new UsersApi(authenticator, reader, network, submitter).addTo(actions);
+  }
+
+  private RequestPipeline pipeline(
+      Cors cors,
+      ForeignPages allowed,
+      Entrance entrance,
+      Map<Endpoint, Consumer<HttpCall>> actions) {
+    return new RequestPipeline(
+        vertx,
+        limitsPerLoop,
+        siblings,
+        clock,
+        cors,
+        allowed,
+        entrance,
+        readiness,
+        perIp,
+        clientIp,
+        metrics,
+        actions);
+  }
+}

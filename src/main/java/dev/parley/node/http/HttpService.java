@@ -1,0 +1,197 @@
+package dev.parley.node.http;
+
+import dev.parley.node.http.monitor.NodeDescription;
+import dev.parley.node.http.network.EntranceOptions;
+import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.pool.Readiness;
+import dev.parley.node.http.tls.Certificates;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.ext.web.Router;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The HTTP server of a node: the API, the pages and monitoring. */
+public final class HttpService {
+
+  private static final String PORTS = "parley.http.ports";
+
+  private final Vertx vertx;
+  private final HttpOptions options;
+  private final String nodeId;
+  private final MeterRegistry meters;
+  private final ApiFactory factory;
+  private final MountedApi mounted;
+  private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
+  private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
+  private final List<Integer> reserved = new CopyOnWriteArrayList<>();
+  private Integer listenOn;
+  private Integer secureOn;
+  private MonitoringVerticle operations;
+  private final List<String> deployments = new CopyOnWriteArrayList<>();
+
+  private HttpService(
+      Vertx vertx,
+      HttpOptions options,
+      NodeDescription node,
+      MeterRegistry meters,
+      ApiFactory factory) {
+    this.vertx = vertx;
+    this.options = options;
+    this.nodeId = node.id().toString();
+    this.meters = meters;
+    this.factory = factory;
+    this.mounted = new MountedApi(vertx, factory);
+    new JvmMemoryMetrics().bindTo(meters);
+    new JvmThreadMetrics().bindTo(meters);
+    new ProcessorMetrics().bindTo(meters);
+    new UptimeMetrics().bindTo(meters);
+    garbageCollections.bindTo(meters);
+  }
+
+  /**
+   * Starts the server.
+   *
+   * @param clock the clock with which signed times are compared
+   * @param meters the metrics that {@code /metrics} serves
+   */
+  public static Future<HttpService> open(
+      Vertx vertx,
+      HttpOptions options,
+      NodeDescription node,
+      OperatorOptions operators,
+      EntranceOptions entrance,
+      InstantSource clock,
+      PrometheusMeterRegistry meters) {
+    return vertx
+        .executeBlocking(
+            () -> new ApiFactory(vertx, options, node, operators, entrance, clock, meters))
+        .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
+  }
+
+  /** A new router with the API, for the server of an application. */
+  public Router router() {
+    return mounted.router();
+  }
+
+  /** The port of the API; -1 if the node has no server of its own. */
+  public int port() {
+    return verticles.isEmpty() ? -1 : verticles.get(0).port();
+  }
+
+  /** The port with TLS; -1 if there is none. */
+  public int httpsPort() {
+    return verticles.isEmpty() ? -1 : verticles.get(0).httpsPort();
+  }
+
+  /** What the port with TLS shows to its clients. */
+  public Certificates certificates() {
+    return factory.certificates();
+  }
+
+  /** The port of the metrics; -1 if they are not served. */
+  public int operationsPort() {
+    return operations == null ? -1 : operations.port();
+  }
+
+  /** The one-time code that makes a user the operator; null if the node takes none. */
+  public String operatorCode() {
+    return factory.operators().code();
+  }
+
+  /** What a load balancer is told. */
+  public Readiness readiness() {
+    return factory.readiness();
+  }
+
+  /** Stops listening and closes all connections. */
+  public Future<Void> close() {
+    factory.close();
+    garbageCollections.close();
+    release();
+    return mounted.close().compose(closed -> Future.join(undeployAll())).mapEmpty();
+  }
+
+  @SuppressWarnings("ModifySourceCollectionInStream") // The list is copied on write.
+  private List<Future<Void>> undeployAll() {
+    return deployments.stream().filter(deployments::remove).map(vertx::undeploy).toList();
+  }
+
+  private Future<HttpService> open() {
+    return Future.succeededFuture()
+        .compose(begun -> listen())
+        .compose(
+            deployed ->
+                Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
+        .compose(deployed -> openOperations())
+        .map(this)
+        .recover(failure -> close().transform(closed -> Future.failedFuture(failure)));
+  }
+
+  private Future<Void> listen() {
+    if (!options.hasPort()) {
+      return Future.succeededFuture();
+    }
+    listenOn = options.listens() ? reserve(options.port()) : null;
+    secureOn = options.https().isOn() ? reserve(options.https().port()) : null;
+    DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
+    return vertx.deployVerticle(this::verticle, instances).onSuccess(deployments::add).mapEmpty();
+  }
+
+  private HttpVerticle verticle() {
+    HttpVerticle verticle =
+        new HttpVerticle(factory, options, meters, verticles.size(), listenOn, secureOn);
+    verticles.add(verticle);
+    return verticle;
+  }
+
+  private Future<Void> deploy(Deployable verticle) {
+    return vertx.deployVerticle(verticle).onSuccess(deployments::add).mapEmpty();
+  }
+
+  private Future<Void> openOperations() {
+    if (options.operations() == null) {
+      return Future.succeededFuture();
+    }
+    operations = new MonitoringVerticle(factory, options);
+    return deploy(operations);
+  }
+
+  /**
+   * Reserves a port for this node. In Vert.x, all servers with the same port share its requests, so
+   * two nodes would get each other's. A negative number means a free port that all servers with
+   * this number share, so each node needs a number of its own.
+   */
+  private int reserve(int port) {
+    int number = port == 0 ? -1 : port;
+    while (ports().putIfAbsent(number, nodeId) != null) {
+      if (port != 0) {
+        throw new VertxException(
+            "port " + port + " is taken by another node of this process", true);
+      }
+      number--;
+    }
+    reserved.add(number);
+    return number;
+  }
+
+  private void release() {
+    reserved.forEach(number -> ports().removeIfPresent(number, nodeId));
+  }
+
+  private LocalMap<Integer, String> ports() {
+    return vertx.sharedData().getLocalMap(PORTS);
+  }
+}

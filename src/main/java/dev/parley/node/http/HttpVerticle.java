@@ -1,0 +1,184 @@
+package dev.parley.node.http;
+
+import dev.parley.node.http.events.EventStreams;
+import dev.parley.node.http.monitor.LoopDelay;
+import dev.parley.node.http.server.ClientIp;
+import dev.parley.node.http.server.ConnectionActivity;
+import dev.parley.node.http.server.ConnectionSettings;
+import dev.parley.node.http.server.EndpointRouter;
+import dev.parley.node.http.server.Http2Limits;
+import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.http.server.OpenConnections;
+import dev.parley.node.http.server.OpenStreams;
+import dev.parley.node.http.server.RequestPipeline;
+import dev.parley.protocol.Access;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * One event loop of the HTTP server. All instances share a port: {@link HttpService} deploys them.
+ */
+final class HttpVerticle extends VerticleBase {
+
+  /** TCP user timeout: a client that has lost its network is disconnected after this time. */
+  private static final int UNACKNOWLEDGED_MS = 60_000;
+
+  /** How long a node that has drained waits for the requests that are still running. */
+  private static final int LAST_REQUESTS_SECONDS = 10;
+
+  private static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
+  private static final CharSequence HALF_A_YEAR = HttpHeaders.createOptimized("max-age=15552000");
+
+  private final ApiFactory factory;
+  private final MeterRegistry meters;
+  private final HttpOptions options;
+  private final int instance;
+  private final Integer listenOn;
+  private final Integer secureOn;
+  private OpenConnections connections;
+  private EventStreams streams;
+  private OpenStreams http2Streams;
+  private HttpServer server;
+  private HttpServer secureServer;
+
+  /**
+   * @param listenOn the port, or a negative number: all instances with that number share a free
+   *     port; null for none
+   * @param secureOn the same for HTTPS
+   */
+  HttpVerticle(
+      ApiFactory factory,
+      HttpOptions options,
+      MeterRegistry meters,
+      int instance,
+      Integer listenOn,
+      Integer secureOn) {
+    this.factory = factory;
+    this.meters = meters;
+    this.instance = instance;
+    this.listenOn = listenOn;
+    this.secureOn = secureOn;
+    this.options = options;
+  }
+
+  @Override
+  public Future<?> start() {
+    LoopDelay.measure(vertx, instance, meters);
+    HttpLimits limits = options.limits().dividedBy(options.instances());
+    connections = new OpenConnections(limits.connections(), perIp(limits), factory.metrics());
+    http2Streams = new OpenStreams(limits, factory.metrics());
+    streams = factory.streams();
+    RequestPipeline pipeline = factory.api(streams);
+    Handler<HttpServerRequest> router =
+        EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle);
+    return streams
+        .start()
+        .compose(started -> listen(pipeline, router))
+        .compose(listening -> listenWithTls(pipeline, router));
+  }
+
+  /** At a private node only connections without a member's request count for an IP address. */
+  private int perIp(HttpLimits limits) {
+    if (options.trustForwardedFor()) {
+      return limits.connections();
+    }
+    return options.access() == Access.PRIVATE
+        ? Math.min(limits.connectionsPerIp(), Math.max(1, limits.connections() / 5))
+        : limits.connectionsPerIp();
+  }
+
+  private Future<?> listen(RequestPipeline pipeline, Handler<HttpServerRequest> router) {
+    if (listenOn == null) {
+      return Future.succeededFuture();
+    }
+    server = create(serverOptions(options), pipeline, router);
+    return server.listen(listenOn, options.host());
+  }
+
+  private Future<?> listenWithTls(RequestPipeline pipeline, Handler<HttpServerRequest> router) {
+    if (secureOn == null) {
+      return Future.succeededFuture();
+    }
+    Handler<HttpServerRequest> strict =
+        request -> {
+          request.response().putHeader(HSTS, HALF_A_YEAR);
+          router.handle(request);
+        };
+    HttpServerOptions secure = factory.tls().secure(serverOptions(options));
+    secureServer = create(secure, pipeline, options.https().isStrict() ? strict : router);
+    return secureServer
+        .listen(secureOn, options.https().host())
+        .recover(failure -> Future.failedFuture(new HttpsPortUnavailable(failure)));
+  }
+
+  private HttpServer create(
+      HttpServerOptions with, RequestPipeline pipeline, Handler<HttpServerRequest> router) {
+    return vertx
+        .createHttpServer(with)
+        .connectionHandler(this::opened)
+        .invalidRequestHandler(pipeline::refuseInvalid)
+        .requestHandler(router);
+  }
+
+  @Override
+  public Future<?> stop() {
+    streams.stop();
+    if (options.pool().drain().isZero()) {
+      return Future.succeededFuture();
+    }
+    // This closes idle connections at once, and the others after their response.
+    return Future.join(
+        Stream.of(server, secureServer)
+            .filter(Objects::nonNull)
+            .map(open -> open.shutdown(LAST_REQUESTS_SECONDS, TimeUnit.SECONDS))
+            .toList());
+  }
+
+  int port() {
+    return server == null ? -1 : server.actualPort();
+  }
+
+  int httpsPort() {
+    return secureServer == null ? -1 : secureServer.actualPort();
+  }
+
+  private void opened(HttpConnection connection) {
+    if (connection.isSsl()) {
+      factory.tls().opened(connection);
+    }
+    ConnectionActivity activity =
+        connection.protocolVersion() == HttpVersion.HTTP_2
+            ? Http2Limits.watch(connection, options.limits(), http2Streams)
+            : ConnectionSettings.apply(connection, options.limits(), factory.metrics());
+    connections.opened(connection, ClientIp.of(connection.remoteAddress()), activity);
+  }
+
+  static HttpServerOptions serverOptions(HttpOptions options) {
+    HttpLimits limits = options.limits();
+    HttpServerOptions server = new HttpServerOptions();
+    server.setAcceptBacklog(limits.backlog()).setTcpNoDelay(true);
+    server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
+    server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
+    server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
+    // HTTP/2 only with TLS: no browser uses it without.
+    server.setHttp2ClearTextEnabled(false);
+    // Otherwise each connection has a queue of 5 KiB for what other threads write.
+    server.setStrictThreadMode(true);
+    // Otherwise each connection gets a compression handler, which closes the connection if the
+    // client pipelines many requests.
+    server.setPerMessageWebSocketCompressionSupported(false);
+    server.setPerFrameWebSocketCompressionSupported(false);
+    return server;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.parley.node.http;
+
+import dev.parley.node.http.server.ConnectionSettings;
+import dev.parley.node.http.server.EndpointRouter;
+import dev.parley.node.http.server.RequestPipeline;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpServer;
+
+/** Serves the metrics and the probes on a port of their own. */
+final class MonitoringVerticle extends VerticleBase {
+
+  private final ApiFactory factory;
+  private final HttpOptions options;
+  private HttpServer server;
+
+  MonitoringVerticle(ApiFactory factory, HttpOptions options) {
+    this.factory = factory;
+    this.options = options;
+  }
+
+  @Override
+  public Future<?> start() {
+    RequestPipeline pipeline = factory.monitoring();
+    server =
+        vertx
+            .createHttpServer(HttpVerticle.serverOptions(options))
+            .connectionHandler(
+                connection ->
+                    ConnectionSettings.apply(connection, options.limits(), factory.metrics()))
+            .invalidRequestHandler(pipeline::refuseInvalid)
+            .requestHandler(
+                EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));
+    return server.listen(options.operations().port(), options.operations().host());
+  }
+
+  int port() {
+    return server.actualPort();
+  }
+}

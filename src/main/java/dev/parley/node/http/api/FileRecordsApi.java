@@ -1,0 +1,121 @@
+package dev.parley.node.http.api;
+
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.WriteLimit;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Pieces;
+import dev.parley.protocol.Signed;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The endpoints that announce a file in a chat, or withdraw it. */
+public final class FileRecordsApi {
+  private record Body(Hash fileId, long size) {}
+
+  /**
+   * A further record of a file is a retry for this long. A later one is charged, since it keeps the
+   * file for longer.
+   */
+  private static final long RETRY_MS = Hlc.DAY_MS / 4;
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final RecordSubmitter submitter;
+  private final GroupKindCache groupKinds;
+  private final WriteLimit limit;
+
+  public FileRecordsApi(
+      Authenticator authenticator,
+      ReaderClient reader,
+      RecordSubmitter submitter,
+      GroupKindCache groupKinds,
+      WriteLimit limit) {
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.submitter = submitter;
+    this.groupKinds = groupKinds;
+    this.limit = limit;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.FILE_TO_DIALOG, this::toDialog);
+    actions.put(Endpoint.FILE_TO_GROUP, this::toGroup);
+  }
+
+  private void toDialog(HttpCall call) {
+    Address peer = call.addressParameter("peer");
+    Body body = read(call.body());
+    FileRecord file =
+        FileRecord.dialog(peer, body.fileId(), body.size(), call.credentials().toSigned());
+    authenticator.requireRecord(call, file);
+    submit(call, file);
+  }
+
+  private void toGroup(HttpCall call) {
+    Hash chat = call.chatParameter();
+    Body body = read(call.body());
+    Signed signed = call.credentials().toSigned();
+    groupKinds.verify(
+        call,
+        chat,
+        GroupKindCache.WITH_MESSAGES,
+        kind -> FileRecord.group(chat, kind, body.fileId(), body.size(), signed),
+        file -> submit(call, file));
+  }
+
+  private void submit(HttpCall call, FileRecord file) {
+    if (limit.isOff() || file.isWithdrawal()) {
+      submit(call, file, 0);
+      return;
+    }
+    call.then(
+        reader.fileOf(new Query.FileOf(file.ref(), file.author())),
+        live -> submit(call, file, isRetry(file, live) ? 0 : file.size()));
+  }
+
+  private static boolean isRetry(FileRecord file, LiveFile live) {
+    return live != null
+        && live.size() == file.size()
+        && file.signed().originTs() - Hlc.physicalMs(live.hlc()) < RETRY_MS;
+  }
+
+  private void submit(HttpCall call, FileRecord file, long unpaidBytes) {
+    Runnable refund = limit.chargeFile(call, unpaidBytes);
+    submitter.submitVerified(
+        call,
+        file,
+        (json, outcome) -> {
+          if (outcome.status() == Outcome.Status.KNOWN) {
+            refund.run();
+          }
+          json.field("msg_id", file.key()).field("chat_id", file.chat());
+          json.field("ts", file.signed().originTs());
+          json.name("hlc").decimal(outcome.hlc());
+        });
+  }
+
+  private static Body read(byte[] body) {
+    Hash fileId = null;
+    Long size = null;
+    try (JsonReader in = JsonReader.open(body)) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "file_id" -> fileId = in.parsed(Hash::parse);
+          case "size" -> size = in.number(0, Pieces.MAX_SIZE);
+          default -> throw in.unknown();
+        }
+      }
+      return new Body(in.required(fileId, "file_id"), in.required(size, "size"));
+    }
+  }
+}

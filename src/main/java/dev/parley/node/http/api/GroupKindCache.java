@@ -1,0 +1,138 @@
+package dev.parley.node.http.api;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.SignedRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Caches whether a chat is a group, a channel or a roster. Users sign the kind but do not send it,
+ * and it never changes.
+ *
+ * <p>Signatures are verified before the kind is looked up. Otherwise the responses would reveal to
+ * everybody which groups exist.
+ */
+public final class GroupKindCache {
+
+  static final List<ChatKind> WITH_MESSAGES = List.of(ChatKind.GROUP, ChatKind.CHANNEL);
+
+  private static final int MAX_CACHED = 10_000;
+
+  private final Cache<Hash, ChatKind> known =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
+  private final Authenticator authority;
+  private final ReaderClient reader;
+
+  public GroupKindCache(Authenticator authority, ReaderClient reader) {
+    this.authority = authority;
+    this.reader = reader;
+  }
+
+  /**
+   * Verifies a record that includes the kind of its chat, and continues with it. Non-members get
+   * the same error whether or not the group exists, and whichever kind they signed.
+   *
+   * @param possible the kinds of chat that can have this record
+   * @param recordFor creates the record for a kind
+   */
+  <T extends SignedRecord> void verify(
+      HttpCall call,
+      Hash chat,
+      List<ChatKind> possible,
+      Function<ChatKind, T> recordFor,
+      Consumer<T> next) {
+    for (ChatKind signed : likeliestFirst(chat, possible)) {
+      T record = recordFor.apply(signed);
+      if (authority.isSigned(record)) {
+        authority.chargeWrite(call);
+        with(
+            call,
+            chat,
+            kind -> {
+              if (kind == signed) {
+                next.accept(record);
+              } else {
+                refuse(call, chat, possible.contains(kind) ? wrongKind(kind) : noMessages());
+              }
+            });
+        return;
+      }
+    }
+    throw Authenticator.notSigned(call);
+  }
+
+  /** Continues if the chat is a group or a channel. */
+  void requireMessages(HttpCall call, Hash chat, Runnable next) {
+    with(
+        call,
+        chat,
+        kind -> {
+          if (WITH_MESSAGES.contains(kind)) {
+            next.run();
+          } else {
+            refuse(call, chat, noMessages());
+          }
+        });
+  }
+
+  private List<ChatKind> likeliestFirst(Hash chat, List<ChatKind> possible) {
+    ChatKind cached = known.getIfPresent(chat);
+    List<ChatKind> kinds = new ArrayList<>(possible);
+    if (kinds.remove(cached)) {
+      kinds.add(0, cached);
+    }
+    return kinds;
+  }
+
+  /**
+   * Continues with the kind. If there is no such group, the error is the same as for non-members.
+   */
+  private void with(HttpCall call, Hash chat, Consumer<ChatKind> next) {
+    ChatKind kind = known.getIfPresent(chat);
+    if (kind != null) {
+      next.accept(kind);
+      return;
+    }
+    call.then(
+        reader.kindOf(new Query.KindOf(chat)),
+        found -> {
+          if (found == null) {
+            // The store knows whether the group was purged.
+            refuse(call, chat, HttpError.by(Refusal.NOT_MEMBER));
+            return;
+          }
+          known.put(chat, found);
+          next.accept(found);
+        });
+  }
+
+  /** Refuses a record for the kind of its chat. Only members learn that reason. */
+  private void refuse(HttpCall call, Hash chat, HttpError forMembers) {
+    call.then(
+        reader.members(new Query.Members(call.credentials().user(), chat, 1, null)),
+        member -> {
+          throw forMembers;
+        });
+  }
+
+  private static HttpError wrongKind(ChatKind kind) {
+    return HttpError.because(
+        ErrorCode.BAD_SIGNATURE, "X-Sig signs the wrong kind of chat: this is a " + kind);
+  }
+
+  private static HttpError noMessages() {
+    return HttpError.invalid("chat_id", "is the roster of a network, which has no messages");
+  }
+}

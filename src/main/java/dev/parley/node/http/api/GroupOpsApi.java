@@ -1,0 +1,164 @@
+package dev.parley.node.http.api;
+
+import dev.parley.crypto.Consent;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.WriterClient;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Membership ops, alone or in batches, each with a signature and a result of its own. */
+public final class GroupOpsApi {
+
+  /** Signatures verified per event loop turn. Without native code, 100 would block the loop. */
+  private static final int OPS_A_TURN = 8;
+
+  private final Vertx vertx;
+  private final Authenticator authority;
+  private final WriterClient normalWriter;
+  private final WriterClient undoingWriter;
+  private final RecordSubmitter writes;
+  private final ReplayWaiter replays;
+  private final InstantSource clock;
+  private final Successors successors;
+
+  public GroupOpsApi(
+      Vertx vertx,
+      Authenticator authority,
+      WriterClient normalWriter,
+      WriterClient undoingWriter,
+      RecordSubmitter writes,
+      ReplayWaiter replays,
+      Successors successors,
+      InstantSource clock) {
+    this.successors = successors;
+    this.vertx = vertx;
+    this.authority = authority;
+    this.normalWriter = normalWriter;
+    this.undoingWriter = undoingWriter;
+    this.writes = writes;
+    this.replays = replays;
+    this.clock = clock;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.OPS, this::apply);
+  }
+
+  private void apply(HttpCall call) {
+    authority.requireRequest(call);
+    Hash chat = call.chatParameter();
+    boolean untilDurable = call.query().untilDurable();
+    Address user = call.credentials().user();
+    OpsBody body = OpsBody.read(call.body(), chat, user, call.credentials().node());
+    authority.chargeBatch(call, body.ops().size());
+    new Batch(call, body, untilDurable).verifyFrom(0);
+  }
+
+  /** Submits a verified op that undoes nothing. Never fails. */
+  public Future<OpResult> submit(HttpCall call, MemberOp op) {
+    return submit(call, op, normalWriter, call.query().untilDurable());
+  }
+
+  /** Responds with the results of submitted ops. */
+  public void answer(HttpCall call, List<OpResult> results) {
+    writes.answer(call, results);
+  }
+
+  /** An old op is only looked up: it may be a retry after a lost response. */
+  private Future<OpResult> submit(
+      HttpCall call, MemberOp op, WriterClient writer, boolean untilDurable) {
+    Future<Outcome> submitted =
+        Credentials.isFresh(op.signed().originTs(), clock.millis())
+            ? replays.submit(writer, op, untilDurable)
+            : writes.known(op);
+    return submitted.transform(
+        done -> {
+          OpResult result = OpResult.of(call, op, done);
+          if (result.error() == null) {
+            call.exchange().wrote(op);
+          }
+          return Future.succeededFuture(result);
+        });
+  }
+
+  private final class Batch {
+    private final HttpCall call;
+    private final List<MemberOp> ops;
+    private final WriterClient writer;
+    private final boolean untilDurable;
+    private final boolean[] isSigned;
+    private final boolean[] hasConsent;
+    private final Context context = vertx.getOrCreateContext();
+
+    Batch(HttpCall call, OpsBody body, boolean untilDurable) {
+      this.call = call;
+      this.ops = body.ops();
+      this.writer = body.undo() ? undoingWriter : normalWriter;
+      this.untilDurable = untilDurable;
+      this.isSigned = new boolean[ops.size()];
+      this.hasConsent = new boolean[ops.size()];
+    }
+
+    void verifyFrom(int first) {
+      int end = Math.min(ops.size(), first + OPS_A_TURN);
+      for (int i = first; i < end; i++) {
+        isSigned[i] = authority.isSigned(ops.get(i));
+        hasConsent[i] = isSigned[i] && Consent.isGiven(ops.get(i));
+      }
+      if (end < ops.size()) {
+        context.runOnContext(turn -> call.run(() -> verifyFrom(end)));
+      } else {
+        submitAll();
+      }
+    }
+
+    /** Submits all ops in one event loop turn, so that they reach the writer together, in order. */
+    private void submitAll() {
+      List<Future<OpResult>> results = new ArrayList<>();
+      for (int i = 0; i < ops.size(); i++) {
+        MemberOp op = ops.get(i);
+        results.add(isSigned[i] ? submitSigned(op, hasConsent[i]) : notSigned(op));
+      }
+      call.then(Future.all(results), all -> answer(call, all.list()));
+    }
+
+    private Future<OpResult> submitSigned(MemberOp op, boolean consents) {
+      if (GroupOp.of(op).successor() == null) {
+        return submit(call, op, writer, untilDurable);
+      }
+      if (!consents) {
+        HttpError error = HttpError.invalid("terms", "must have the consent of the successor");
+        return Future.succeededFuture(OpResult.rejected(op, error));
+      }
+      // The leave stands even if the successor is not let in. That key then asks for itself.
+      return submit(call, op, writer, untilDurable)
+          .compose(
+              result ->
+                  result.error() == null
+                      ? successors.admit(op).otherwiseEmpty().map(result)
+                      : Future.succeededFuture(result));
+    }
+
+    private static Future<OpResult> notSigned(MemberOp op) {
+      String detail = "sig does not sign the op by X-User";
+      return Future.succeededFuture(
+          OpResult.rejected(op, HttpError.because(ErrorCode.BAD_SIGNATURE, detail)));
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package dev.parley.node.http.api;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.GroupOpsPage;
+import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads members and ops of groups and channels, and lets members leave. */
+public final class GroupsApi {
+
+  private final Authenticator authority;
+  private final ReaderClient reader;
+  private final RecordSubmitter writes;
+  private final GroupKindCache kinds;
+
+  public GroupsApi(
+      Authenticator authority, ReaderClient reader, RecordSubmitter writes, GroupKindCache kinds) {
+    this.authority = authority;
+    this.reader = reader;
+    this.writes = writes;
+    this.kinds = kinds;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.LEAVE, this::leave);
+    actions.put(Endpoint.MEMBERS, this::members);
+    actions.put(Endpoint.READ_OPS, this::ops);
+  }
+
+  private void leave(HttpCall call) {
+    Hash chat = call.chatParameter();
+    List<Hash> prev = prev(call.query());
+    kinds.verify(
+        call,
+        chat,
+        OpsBody.GROUP_KINDS,
+        kind -> removal(chat, kind, prev, call.credentials().toSigned()),
+        op ->
+            writes.submitVerified(
+                call,
+                op,
+                (json, outcome) ->
+                    json.field("op_id", op.key()).name("hlc").decimal(outcome.hlc())));
+  }
+
+  private static List<Hash> prev(QueryParameters query) {
+    String text = query.text("prev");
+    try {
+      return text == null ? List.of() : Stream.of(text.split(",", -1)).map(Hash::parse).toList();
+    } catch (Malformed malformed) {
+      throw HttpError.invalid("prev", "must be op ids with commas between them");
+    }
+  }
+
+  private static MemberOp removal(Hash chat, ChatKind kind, List<Hash> prev, Signed byWhomLeaves) {
+    try {
+      return MemberOp.of(
+          chat,
+          byWhomLeaves.author(),
+          OpType.REMOVE,
+          Role.MEMBER,
+          kind,
+          Bytes.EMPTY,
+          "",
+          prev,
+          byWhomLeaves);
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(malformed);
+    }
+  }
+
+  private void members(HttpCall call) {
+    authority.requireRequest(call);
+    Hash chat = call.chatParameter();
+    QueryParameters query = call.query();
+    Address user = call.credentials().user();
+    call.then(
+        reader.members(new Query.Members(user, chat, query.limit(), query.address("after"))),
+        page -> call.answer(200, json(chat, page)));
+  }
+
+  private void ops(HttpCall call) {
+    authority.requireRequest(call);
+    Hash chat = call.chatParameter();
+    QueryParameters query = call.query();
+    Address user = call.credentials().user();
+    Bytes after = query.cursor("after", GroupOpsPage.PART_BYTES, GroupOpsPage.MAX_PARTS);
+    call.then(
+        reader.ops(new Query.GroupOps(user, chat, query.limit(), after)),
+        page -> call.answer(200, json(page)));
+  }
+
+  private static JsonWriter json(Hash chat, MembersPage page) {
+    JsonWriter json = new JsonWriter(512 + 256 * page.members().size());
+    json.object().field("chat_id", chat).field("kind", page.kind().toString());
+    json.field("title", page.title());
+    RecordJsonWriter.hashes(json, "heads", page.heads());
+    json.name("members").array();
+    page.members().forEach(member -> RecordJsonWriter.member(json, member));
+    json.endArray().name("next");
+    return (page.next() == null ? json.nullValue() : json.address(page.next())).end();
+  }
+
+  private static JsonWriter json(GroupOpsPage page) {
+    JsonWriter json = new JsonWriter(512 + 1_024 * page.ops().size()).object();
+    RecordJsonWriter.hashes(json, "heads", page.heads());
+    json.name("ops").array();
+    page.ops().forEach(op -> RecordJsonWriter.op(json, op));
+    String cursor = page.cursor().toHex();
+    json.endArray().field("cursor", cursor);
+    return (page.hasMore() ? json.field("next", cursor) : json.name("next").nullValue()).end();
+  }
+}

@@ -1,0 +1,177 @@
+package dev.parley.node.http.api;
+
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.StoreStats;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.http.monitor.NetworkJson;
+import dev.parley.node.http.monitor.NodeDescription;
+import dev.parley.node.http.monitor.RecentAnswer;
+import dev.parley.node.http.monitor.StoreWarnings;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.request.Siblings;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.Limits;
+import io.vertx.core.Future;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The endpoint {@code GET /node}, which clients call before they can sign. */
+public final class NodeApi {
+
+  private final NodeDescription node;
+  private final Access access;
+  private final InstantSource clock;
+  private final int bodyBytes;
+  private final Authenticator authenticator;
+  private final Predicate<Credentials> isOperator;
+  private final boolean showPeers;
+  private final List<OtherNode> others;
+  private final Siblings siblings;
+  private final P2pClient network;
+  private final RecentAnswer<List<Warning>> warnings;
+  private final RecentAnswer<StoreCondition.Limits> storeLimits;
+  private NetworkState cachedState;
+  private List<Warning> cachedWarnings;
+  private StoreCondition.Limits cachedLimits;
+  private JsonWriter answer;
+  private JsonWriter answerWithoutPeers;
+
+  /**
+   * @param bodyBytes the limit of request bodies
+   * @param showPeers whether everybody may see the peers' identities, and not only operators
+   * @param others where clients may go on; a private node names none here
+   */
+  public NodeApi(
+      NodeDescription node,
+      Access access,
+      InstantSource clock,
+      int bodyBytes,
+      boolean showPeers,
+      List<OtherNode> others,
+      Siblings siblings,
+      Predicate<Credentials> isOperator,
+      Authenticator authenticator,
+      P2pClient network,
+      ReaderClient reader) {
+    this.node = node;
+    this.access = access;
+    this.clock = clock;
+    this.bodyBytes = bodyBytes;
+    this.showPeers = showPeers;
+    this.others = others;
+    this.siblings = siblings;
+    this.isOperator = isOperator;
+    this.authenticator = authenticator;
+    this.network = network;
+    this.warnings =
+        new RecentAnswer<>(
+            () -> reader.stats().map(StoreStats::warnings), List.of(), System::nanoTime);
+    this.storeLimits =
+        new RecentAnswer<>(
+            () -> reader.condition().map(StoreCondition::limits), null, System::nanoTime);
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.NODE, this::describe);
+  }
+
+  private void describe(HttpCall call) {
+    boolean isSigned = call.credentials() != null;
+    if (isSigned) {
+      authenticator.requireRequest(call);
+    }
+    Future<NetworkState> state = network.state();
+    Future<StoreCondition.Limits> kept = storeLimits.latest();
+    if (!isSigned && access == Access.PRIVATE) {
+      call.then(
+          Future.all(state, kept),
+          both -> call.answer(200, forStrangers(state.result(), kept.result())));
+      return;
+    }
+    boolean withPeers = showPeers || isSigned && isOperator.test(call.credentials());
+    Future<List<Warning>> known = warnings.latest();
+    call.then(
+        Future.all(state, kept, known),
+        all -> call.answer(200, answer(state.result(), kept.result(), known.result(), withPeers)));
+  }
+
+  /** What a client needs to sign and a node to join, and nothing about peers or traffic. */
+  private JsonWriter forStrangers(NetworkState state, StoreCondition.Limits kept) {
+    JsonWriter json = basics(state, kept).name("network").object();
+    return json.field("catching_up", state.catchingUp()).end().end();
+  }
+
+  /** Caches the response until the state changes, because the endpoint needs no signature. */
+  private JsonWriter answer(
+      NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
+    if (state != cachedState || found != cachedWarnings || !Objects.equals(kept, cachedLimits)) {
+      answer = node(state, kept, found, true);
+      answerWithoutPeers = node(state, kept, found, false);
+      cachedState = state;
+      cachedWarnings = found;
+      cachedLimits = kept;
+    }
+    return withPeers ? answer : answerWithoutPeers;
+  }
+
+  /**
+   * @param withPeers whether to include the peers' identities
+   */
+  private JsonWriter node(
+      NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
+    JsonWriter json = basics(state, kept);
+    if (access != Access.PRIVATE) {
+      json.name("other_nodes").array();
+      for (OtherNode other : others) {
+        json.object().field("url", other.url()).field("peer_id", other.id().toString()).end();
+      }
+      json.endArray();
+    }
+    // Warnings may name peers.
+    StoreWarnings.write(json.name("warnings"), found, state, withPeers);
+    json.field("peers", state.peers().size()).name("network");
+    return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
+  }
+
+  /**
+   * @param kept what the store keeps; null if the store has not answered yet
+   */
+  private JsonWriter basics(NetworkState state, StoreCondition.Limits kept) {
+    JsonWriter json = new JsonWriter(2_048).object();
+    json.field("peer_id", node.id().toString()).name("addresses").array();
+    state.addresses().forEach(json::string);
+    json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
+    json.field("access", access.toString());
+    if (!siblings.addresses().isEmpty()) {
+      json.field("has_siblings", true);
+    }
+    if (kept != null) {
+      json.field("message_days", kept.messageDays()).field("file_days", kept.fileDays());
+      json.field("largest_file", kept.largestFile());
+    }
+    return limits(json.name("limits").object()).end();
+  }
+
+  private JsonWriter limits(JsonWriter json) {
+    json.field("text_bytes", Limits.TEXT_BYTES);
+    json.field("control_bytes", Limits.CONTROL_BYTES);
+    json.field("title_bytes", Limits.TITLE_BYTES);
+    json.field("blob_bytes", Limits.BLOB_BYTES);
+    json.field("body_bytes", bodyBytes);
+    json.field("ops", OpsBody.MAX_OPS);
+    json.field("page", QueryParameters.MAX_PAGE);
+    return json.field("request_window_ms", Limits.REQUEST_WINDOW_MS);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.parley.node.http.api;
+
+import static dev.parley.node.bus.files.FileRequest.LIST;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.files.FileState;
+import dev.parley.node.bus.files.FilesClient;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.FileRef;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.Pieces;
+import io.vertx.core.Future;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** The endpoints under {@code /files}, by which clients upload and download the bytes of files. */
+public final class PiecesApi {
+
+  private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,3}");
+
+  /** For how many pieces the state of a file waits, one after the other. */
+  private static final int MAX_GATHERED = 32;
+
+  /**
+   * What a path names.
+   *
+   * @param index of a piece, or {@code LIST} if the path has none
+   */
+  private record Target(FileRef ref, int index) {}
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final FilesClient files;
+  private final boolean isBalanced;
+
+  /**
+   * @param isBalanced whether a load balancer may have sent other parts of an upload to other nodes
+   */
+  public PiecesApi(
+      Authenticator authenticator, ReaderClient reader, FilesClient files, boolean isBalanced) {
+    this.isBalanced = isBalanced;
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.files = files;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.FILE_STATE, this::state);
+    actions.put(Endpoint.READ_LIST, this::read);
+    actions.put(Endpoint.READ_PIECE, this::read);
+    actions.put(Endpoint.PUT_LIST, this::write);
+    actions.put(Endpoint.PUT_PIECE, this::write);
+  }
+
+  private void state(HttpCall call) {
+    authenticator.requireRequest(call);
+    withFile(
+        call,
+        target(call),
+        file -> {
+          boolean isUploader = file.ref().author().equals(call.credentials().user());
+          call.then(
+              gather(file, isBalanced && isUploader ? MAX_GATHERED : 0),
+              state -> call.answer(200, json(file, state)));
+        });
+  }
+
+  /** Waits for the pieces that other nodes have, so that the uploader does not send them again. */
+  private Future<FileState> gather(LiveFile file, int waits) {
+    return files
+        .state(file)
+        .compose(
+            state -> {
+              int first = state.hasList() ? state.missing().nextSetBit(0) : LIST;
+              if (waits == 0 || state.missing().isEmpty()) {
+                return Future.succeededFuture(state);
+              }
+              return files
+                  .await(file, first)
+                  .compose(bytes -> gather(file, bytes == null ? 0 : waits - 1));
+            });
+  }
+
+  private void read(HttpCall call) {
+    authenticator.requirePieceRequest(call);
+    Target target = target(call);
+    withFile(
+        call,
+        target,
+        file ->
+            call.then(
+                files.await(file, target.index()),
+                bytes -> {
+                  if (bytes == null) {
+                    throw HttpError.because(
+                        ErrorCode.PIECE_MISSING, "this node is still fetching it: ask again later");
+                  }
+                  call.answer(bytes);
+                }));
+  }
+
+  private void write(HttpCall call) {
+    authenticator.requirePieceRequest(call);
+    Target target = target(call);
+    if (!target.ref().author().equals(call.credentials().user())) {
+      throw HttpError.because(ErrorCode.NO_FILE, "only its author may upload a file");
+    }
+    Bytes bytes = Bytes.of(call.body());
+    withFile(
+        call,
+        target,
+        file ->
+            call.then(
+                upload(file, target.index(), bytes, call.bodyHash()),
+                isNew -> call.answerNothing()));
+  }
+
+  /** Waits for the list if another node may have got it. */
+  private Future<Boolean> upload(LiveFile file, int index, Bytes bytes, Hash hash) {
+    return files
+        .upload(file, index, bytes, hash)
+        .recover(
+            failure ->
+                isBalanced && Refusal.of(failure) == Refusal.LIST_MISSING
+                    ? files
+                        .await(file, LIST)
+                        .compose(list -> files.upload(file, index, bytes, hash))
+                    : Future.failedFuture(failure));
+  }
+
+  /** A file that the caller may not read gets the same answer as one that does not exist. */
+  private void withFile(HttpCall call, Target target, Consumer<LiveFile> next) {
+    call.then(
+        reader.fileOf(new Query.FileOf(target.ref(), call.credentials().user())),
+        file -> {
+          if (file == null) {
+            throw HttpError.by(Refusal.NO_FILE);
+          }
+          int pieces = Pieces.count(file.size());
+          if (target.index() >= pieces) {
+            throw HttpError.invalid("index", "must be less than " + pieces + " in this file");
+          }
+          next.accept(file);
+        });
+  }
+
+  private static Target target(HttpCall call) {
+    call.query();
+    String[] parts = call.parameter().split("/", 3);
+    Address author = parse("author", parts[0], Address::parse);
+    FileRef ref = new FileRef(author, parse("file_id", parts[1], Hash::parse));
+    if (call.endpoint() != Endpoint.READ_PIECE && call.endpoint() != Endpoint.PUT_PIECE) {
+      if (parts.length > 2) {
+        throw HttpError.invalid("file_id", "must be 64 hex digits");
+      }
+      return new Target(ref, LIST);
+    }
+    if (!INDEX.matcher(parts[2]).matches()) {
+      throw HttpError.invalid("index", "must be a number from 0 to " + (Pieces.MAX_PIECES - 1));
+    }
+    return new Target(ref, Integer.parseInt(parts[2]));
+  }
+
+  private static <T> T parse(String field, String text, Function<String, T> parser) {
+    try {
+      return parser.apply(text);
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(field, malformed.reason());
+    }
+  }
+
+  private static JsonWriter json(LiveFile file, FileState state) {
+    JsonWriter json = new JsonWriter(128).object().field("size", file.size());
+    json.field("pieces", state.pieces()).field("has_list", state.hasList());
+    json.name("missing").array();
+    BitSet missing = state.missing();
+    int from = missing.nextSetBit(0);
+    while (from >= 0) {
+      int to = missing.nextClearBit(from);
+      json.array().number(from).number(to).endArray();
+      from = missing.nextSetBit(to);
+    }
+    return json.endArray().end();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.parley.node.http.api;
+
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.WriterClient;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.Wait;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Submits verified records to the writer, and responds with the outcome. */
+public final class RecordSubmitter {
+
+  private final Authenticator authenticator;
+  private final WriterClient writer;
+  private final ReaderClient reader;
+  private final ReplayWaiter replays;
+  private final ReplicationWaiter replication;
+
+  public RecordSubmitter(
+      Authenticator authenticator,
+      WriterClient writer,
+      ReaderClient reader,
+      ReplayWaiter replays,
+      ReplicationWaiter replication) {
+    this.authenticator = authenticator;
+    this.writer = writer;
+    this.reader = reader;
+    this.replays = replays;
+    this.replication = replication;
+  }
+
+  /**
+   * Verifies and submits a record, and responds.
+   *
+   * @param fields writes the fields of the response before its status
+   */
+  void submit(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
+    authenticator.requireRecord(call, record);
+    submitVerified(call, record, fields);
+  }
+
+  /** Submits a verified record, and responds. */
+  public void submitVerified(
+      HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
+    store(
+        call,
+        record,
+        outcome -> answer(call, record, outcome, json -> fields.accept(json, outcome)));
+  }
+
+  /** Stores a verified record, and continues with its outcome unless it is refused. */
+  void store(HttpCall call, SignedRecord record, Consumer<Outcome> next) {
+    boolean untilDurable = call.query().untilDurable();
+    call.then(
+        call.credentials().isFresh() ? write(record, untilDurable) : known(record),
+        outcome -> {
+          if (outcome == null) {
+            throw call.credentials().stale();
+          }
+          if (outcome.status() == Outcome.Status.REFUSED) {
+            throw HttpError.by(outcome);
+          }
+          call.exchange().wrote(record);
+          next.accept(outcome);
+        });
+  }
+
+  private Future<Outcome> write(SignedRecord record, boolean untilDurable) {
+    return record instanceof MemberOp op
+        ? replays.submit(writer, op, untilDurable)
+        : writer.submit(record, untilDurable);
+  }
+
+  /** The outcome for a record that is already stored; null if it is not stored. */
+  Future<Outcome> known(SignedRecord record) {
+    return reader
+        .record(record.domain(), record.key())
+        .compose(
+            stored -> {
+              if (stored == null || !stored.isAtLeastAsNewAs(record)) {
+                return Future.succeededFuture(null);
+              }
+              // Only the writer knows whether a stored op is applied.
+              return record instanceof MemberOp
+                  ? write(record, false)
+                  : Future.succeededFuture(Outcome.known(record.key(), stored.hlc()));
+            });
+  }
+
+  /**
+   * Responds to the write of a record, after a sibling's confirmation if the request asks for one.
+   *
+   * @param fields writes the fields of the response before its status
+   */
+  void answer(HttpCall call, SignedRecord record, Outcome outcome, Consumer<JsonWriter> fields) {
+    Wait wait = call.query().waitUntil();
+    JsonWriter json = new JsonWriter(320).object();
+    fields.accept(json);
+    Consumer<Set<Hash>> send =
+        confirmed -> {
+          WriteStatus status = WriteStatus.of(outcome, wait, !confirmed.isEmpty());
+          call.answer(status.code(), json.field("status", status.word()).end());
+        };
+    if (wait == Wait.REPLICATED) {
+      call.then(replication.await(List.of(replication.storedCopy(record, outcome))), send);
+    } else {
+      send.accept(Set.of());
+    }
+  }
+
+  /** Responds with the results of ops, after their confirmations if the request asks for them. */
+  void answer(HttpCall call, List<OpResult> results) {
+    List<OpResult> stored = results.stream().filter(result -> result.error() == null).toList();
+    if (call.query().waitUntil() != Wait.REPLICATED || stored.isEmpty()) {
+      OpResult.answer(call, results, Set.of());
+      return;
+    }
+    List<Future<SignedRecord>> copies =
+        stored.stream().map(one -> replication.storedCopy(one.op(), one.outcome())).toList();
+    call.then(replication.await(copies), confirmed -> OpResult.answer(call, results, confirmed));
+  }
+}

@@ -1,0 +1,143 @@
+package dev.parley.node.http.api;
+
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.files.FilesClient;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The endpoints by which users check whether their records are stored. */
+public final class RecordsApi {
+
+  /** The most ids in one question for missing records. */
+  private static final int MAX_IDS = 2_000;
+
+  private static final int MAX_FILES = 256;
+
+  /** So many ids count as one request in the rate limits. */
+  private static final int IDS_A_TOKEN = 40;
+
+  /** A file is looked up on the disk too, and so counts as several ids. */
+  private static final int IDS_A_FILE = 10;
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final FilesClient files;
+
+  public RecordsApi(Authenticator authenticator, ReaderClient reader, FilesClient files) {
+    this.files = files;
+    this.authenticator = authenticator;
+    this.reader = reader;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.RECORD, this::record);
+    actions.put(Endpoint.MISSING_RECORDS, this::missing);
+  }
+
+  private void record(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    Hash id = call.hashParameter("record_id");
+    call.then(
+        find(id),
+        record -> {
+          if (record == null || !record.author().equals(call.credentials().user())) {
+            throw HttpError.by(Refusal.NOT_FOUND);
+          }
+          call.answer(200, json(record));
+        });
+  }
+
+  private Future<SignedRecord> find(Hash id) {
+    return reader
+        .record(Domain.MESSAGES, id)
+        .compose(
+            message ->
+                message == null
+                    ? reader.record(Domain.MEMBERS, id)
+                    : Future.succeededFuture(message));
+  }
+
+  private void missing(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    Query.MissingRecords asked = read(call.body(), call.credentials().user());
+    int ids = asked.messages().size() + asked.ops().size() + IDS_A_FILE * asked.files().size();
+    authenticator.chargeWork(call, ids / IDS_A_TOKEN);
+    call.then(
+        reader.missingRecords(asked),
+        missing ->
+            call.then(
+                lackingFiles(missing),
+                lacking -> {
+                  JsonWriter json = new JsonWriter(256).object();
+                  RecordJsonWriter.hashes(json, "messages", missing.messages());
+                  RecordJsonWriter.hashes(json, "ops", missing.ops());
+                  RecordJsonWriter.hashes(json, "files", lacking);
+                  call.answer(200, json.end());
+                }));
+  }
+
+  private static Query.MissingRecords read(byte[] body, Address user) {
+    List<Hash> messages = List.of();
+    List<Hash> ops = List.of();
+    List<Hash> files = List.of();
+    try (JsonReader in = JsonReader.open(body)) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "messages" -> messages = in.strings(MAX_IDS, Hash::parse);
+          case "ops" -> ops = in.strings(MAX_IDS, Hash::parse);
+          case "files" -> files = in.strings(MAX_FILES, Hash::parse);
+          default -> throw in.unknown();
+        }
+      }
+    }
+    if (messages.size() + ops.size() + files.size() > MAX_IDS) {
+      throw HttpError.invalid("body", "must have at most " + MAX_IDS + " ids");
+    }
+    return new Query.MissingRecords(user, messages, ops, files, List.of());
+  }
+
+  /** Those without a record or with bytes missing. One at a time, so that uploads have room. */
+  private Future<List<Hash>> lackingFiles(Query.MissingRecords missing) {
+    List<Hash> lacking = new ArrayList<>(missing.files());
+    Future<?> done = Future.succeededFuture();
+    for (LiveFile file : missing.live()) {
+      done =
+          done.compose(before -> files.state(file))
+              .andThen(
+                  state -> {
+                    if (state.succeeded() && !state.result().complete()) {
+                      lacking.add(file.ref().id());
+                    }
+                  });
+    }
+    return done.map(lacking);
+  }
+
+  private static JsonWriter json(SignedRecord record) {
+    Hash chat = record instanceof Message message ? message.chat() : ((MemberOp) record).chat();
+    JsonWriter json = new JsonWriter(256).object();
+    json.field("record_id", record.key()).field("kind", record.domain().kind());
+    json.field("chat_id", chat).field("ts", record.signed().originTs());
+    return json.name("hlc").decimal(record.hlc()).end();
+  }
+}

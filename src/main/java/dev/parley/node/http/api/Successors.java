@@ -1,0 +1,13 @@
+package dev.parley.node.http.api;
+
+import dev.parley.protocol.MemberOp;
+import io.vertx.core.Future;
+
+/** What a private node does about a leave of its roster that names a successor. */
+public interface Successors {
+  /** For a node that is not private. */
+  Successors NONE = leave -> Future.succeededFuture();
+
+  /** Lets the successor of a stored leave in. Fails with a refusal of the store if it must not. */
+  Future<Void> admit(MemberOp leave);
+}

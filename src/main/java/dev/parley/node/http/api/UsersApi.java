@@ -1,0 +1,185 @@
+package dev.parley.node.http.api;
+
+import dev.parley.node.bus.Conversation;
+import dev.parley.node.bus.ConversationsPage;
+import dev.parley.node.bus.Preview;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.IdentitiesSize;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Endpoints for the inbox and for identities. */
+public final class UsersApi {
+
+  /** So many identities count as one request: unlike ops, they need no signature check here. */
+  private static final int IDENTITIES_A_TOKEN = 16;
+
+  /** When a page of the inbox has this size, its remaining lines leave out their messages. */
+  static final int FULL_INBOX_BYTES = 640 * 1024;
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final P2pClient network;
+  private final RecordSubmitter submitter;
+
+  public UsersApi(
+      Authenticator authenticator,
+      ReaderClient reader,
+      P2pClient network,
+      RecordSubmitter submitter) {
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.network = network;
+    this.submitter = submitter;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.CONVERSATIONS, this::conversations);
+    actions.put(Endpoint.PUBLISH_IDENTITY, this::publish);
+    actions.put(Endpoint.IDENTITY, this::identity);
+    actions.put(Endpoint.IDENTITIES, this::identities);
+  }
+
+  private void conversations(HttpCall call) {
+    authenticator.requireRequest(call);
+    QueryParameters query = call.query();
+    Bytes after = query.cursor("after", ConversationsPage.CURSOR_LENGTH);
+    call.then(
+        reader.conversations(
+            new Query.Conversations(call.credentials().user(), query.only(), query.limit(), after)),
+        page -> call.answer(200, json(page)));
+  }
+
+  public static JsonWriter json(ConversationsPage page) {
+    JsonWriter json = new JsonWriter(expectedSize(page));
+    json.object().name("conversations").array();
+    for (Conversation one : page.conversations()) {
+      RecordJsonWriter.conversation(json, one, json.size() < FULL_INBOX_BYTES);
+    }
+    json.endArray().name("next");
+    return (page.next() == null ? json.nullValue() : json.hex(page.next())).end();
+  }
+
+  private static int expectedSize(ConversationsPage page) {
+    int size = 64;
+    for (Conversation conversation : page.conversations()) {
+      Preview last = conversation.last();
+      size += 512 + (last == null ? 0 : 512 + 4 * last.contentBytes() / 3);
+    }
+    return Math.min(size, FULL_INBOX_BYTES);
+  }
+
+  private void publish(HttpCall call) {
+    Identity identity = Identity.of(blob(call.body()), call.credentials().toSigned());
+    submitter.submit(call, identity, (json, outcome) -> json.name("hlc").decimal(outcome.hlc()));
+  }
+
+  private static Bytes blob(byte[] body) {
+    Bytes blob = null;
+    try (JsonReader in = JsonReader.open(body)) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "blob" -> blob = in.base64(Limits.BLOB_BYTES);
+          default -> throw in.unknown();
+        }
+      }
+      return in.required(blob, "blob");
+    }
+  }
+
+  private void identity(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    Address user = call.addressParameter("address");
+    call.then(
+        identityOf(user),
+        identity -> {
+          if (identity == null) {
+            throw HttpError.by(Refusal.NOT_FOUND);
+          }
+          JsonWriter json = new JsonWriter(jsonBytes(identity));
+          RecordJsonWriter.identity(json, identity);
+          call.answer(200, json);
+        });
+  }
+
+  private void identities(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    IdentitiesBody body = IdentitiesBody.read(call.body());
+    List<Hash> keys = body.keys();
+    authenticator.chargeBatch(call, keys.size() / IDENTITIES_A_TOKEN);
+    call.then(
+        identitiesOf(keys),
+        found -> {
+          List<Identity> news =
+              found.stream().map(Identity.class::cast).filter(body::isNew).toList();
+          JsonWriter json = new JsonWriter(64 + news.stream().mapToInt(UsersApi::jsonBytes).sum());
+          json.object().name("identities").array();
+          news.forEach(identity -> RecordJsonWriter.identity(json, identity));
+          call.answer(200, json.endArray().end());
+        });
+  }
+
+  private static int jsonBytes(Identity identity) {
+    return IdentitiesSize.jsonBytes(identity.contentBytes());
+  }
+
+  /** Asks the peers for those that are not here, in one query. */
+  private Future<List<SignedRecord>> identitiesOf(List<Hash> keys) {
+    return reader
+        .records(Domain.IDENTITY, keys)
+        .compose(
+            stored -> {
+              Set<Hash> here = stored.stream().map(SignedRecord::key).collect(Collectors.toSet());
+              List<Hash> missing = keys.stream().filter(key -> !here.contains(key)).toList();
+              return missing.isEmpty()
+                  ? Future.succeededFuture(stored)
+                  : network
+                      .fetch(Domain.IDENTITY, missing)
+                      .compose(
+                          fetched ->
+                              fetched
+                                  ? reader.records(Domain.IDENTITY, keys)
+                                  : Future.succeededFuture(stored));
+            });
+  }
+
+  /** Asks the peers if the identity is not here: the node may still be catching up. */
+  private Future<Identity> identityOf(Address user) {
+    Query.IdentityOf query = new Query.IdentityOf(user);
+    return reader
+        .identityOf(query)
+        .compose(
+            stored ->
+                stored != null
+                    ? Future.succeededFuture(stored)
+                    : network
+                        .fetch(Domain.IDENTITY, Ids.identity(user))
+                        .compose(
+                            fetched ->
+                                fetched ? reader.identityOf(query) : Future.succeededFuture(null)));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.parley.node.http.api;
+
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.http.request.Wait;
+
+/** What a response says about a record that is stored. Of several, the first decides its code. */
+enum WriteStatus {
+  /** A second node was asked for, and none has confirmed the record. */
+  NOT_REPLICATED(202, "committed"),
+  REPLICATED(201, "replicated"),
+  COMMITTED(201, "committed"),
+  ACCEPTED(202, "accepted"),
+  KNOWN(200, "known");
+
+  private final int code;
+  private final String word;
+
+  WriteStatus(int code, String word) {
+    this.code = code;
+    this.word = word;
+  }
+
+  /**
+   * A repeat with {@code wait=replicated} is answered like the first try, which may have failed.
+   */
+  static WriteStatus of(Outcome outcome, Wait wait, boolean isConfirmed) {
+    boolean isKnown = outcome.status() == Outcome.Status.KNOWN;
+    return switch (wait) {
+      case ACCEPTED -> isKnown ? KNOWN : ACCEPTED;
+      case COMMITTED -> isKnown ? KNOWN : COMMITTED;
+      case REPLICATED -> isConfirmed ? REPLICATED : NOT_REPLICATED;
+    };
+  }
+
+  /** The status code of HTTP. */
+  int code() {
+    return code;
+  }
+
+  /** The member {@code status} in JSON. */
+  String word() {
+    return word;
+  }
+}

@@ -1,0 +1,2 @@
+/** The endpoints for messages, groups, users and the node itself. */
+package dev.parley.node.http.api;

@@ -1,0 +1,326 @@
+package dev.parley.node.http.events;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.EventsClient;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.http.events.StreamMetrics.End;
+import dev.parley.node.http.server.HttpExchange;
+import dev.parley.protocol.Address;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The event streams of one event loop, which share a listener at the store's event feed. */
+public final class EventStreams {
+
+  /** The maximum number of concurrent page reads. Writing pages must not delay other clients. */
+  private static final int MAX_READS = 16;
+
+  /** The maximum number of waiting streams that are tried in one pass. */
+  private static final int MAX_TRIED = 32;
+
+  /** The heartbeat interval, in ticks. */
+  private static final int HEARTBEAT_TICKS = 15;
+
+  /** Heartbeats are spread over this many ticks. */
+  private static final int SPREAD_TICKS = 4;
+
+  private final Vertx vertx;
+  private final Context context;
+  private final EventsClient feed;
+  private final StreamQuota quota;
+  private final StreamMetrics metrics;
+  private final NodeStatus.Source node;
+  private final Consumer<Address> visits;
+  private final long maxUnsent;
+  private final long tickMs;
+  private final int stallTicks;
+
+  /** How long a client may take to receive the {@code end} event. */
+  private final long endTimeoutMs;
+
+  private final Map<Long, ServerSentEvents> open = new HashMap<>();
+  private final FanOut fanOut;
+
+  /** Streams that wait for a page. */
+  private final Deque<ServerSentEvents> waiting = new ArrayDeque<>();
+
+  /** Streams whose last read failed. They are retried at the next tick. */
+  private final List<ServerSentEvents> failed = new ArrayList<>();
+
+  /** Null until the first stream is read. */
+  private NodeStatus status;
+
+  private long lastNumber;
+  private int reads;
+  private boolean readsPaused;
+  private long unsent;
+  private long session;
+
+  /** The number of the last {@link LiveEvents}. */
+  private long received;
+
+  /** The number that {@link #received} must have reached at the next check. */
+  private long expected;
+
+  private long tickTimer;
+  private long checkTimer;
+  private boolean stopped;
+
+  /**
+   * @param memoryBytes the memory of this event loop for requests and responses
+   * @param visits called with the user of each new stream
+   */
+  public EventStreams(
+      Vertx vertx,
+      Addresses addresses,
+      EventStreamLimits limits,
+      long memoryBytes,
+      StreamQuota quota,
+      StreamMetrics metrics,
+      NodeStatus.Source node,
+      Consumer<Address> visits) {
+    this.vertx = vertx;
+    this.context = vertx.getOrCreateContext();
+    this.feed = new EventsClient(vertx, addresses);
+    this.quota = quota;
+    this.metrics = metrics;
+    this.node = node;
+    this.visits = visits;
+    this.fanOut = new FanOut(vertx, open);
+    this.maxUnsent = memoryBytes / 4;
+    this.tickMs = Math.max(1, limits.heartbeat().toMillis() / HEARTBEAT_TICKS);
+    this.endTimeoutMs = Math.max(1, limits.stall().toMillis() / 30);
+    this.stallTicks = (int) Math.max(1, limits.stall().toMillis() / tickMs);
+  }
+
+  /** Starts to listen to the feed. */
+  public Future<Void> start() {
+    tickTimer = vertx.setPeriodic(tickMs, timer -> tick());
+    checkTimer =
+        vertx.setPeriodic(
+            Math.min(EventQuery.CHECK_MS, HEARTBEAT_TICKS * tickMs), timer -> check());
+    return feed.listen(this::live);
+  }
+
+  /** Ends all streams, and accepts no new ones. */
+  public void stop() {
+    stopped = true;
+    all().forEach(stream -> stream.end(End.STOPPING));
+    vertx.cancelTimer(tickTimer);
+    vertx.cancelTimer(checkTimer);
+    feed.stopListening();
+  }
+
+  /**
+   * Opens a stream. Throws if there are too many.
+   *
+   * @param cursor the client's last position; null to begin with the next event
+   */
+  void open(HttpExchange exchange, Object ip, Address user, String cursor) {
+    ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor);
+    stream.place(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
+    visits.accept(user);
+    // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
+    exchange.free();
+    exchange.onClose(stream::closed);
+    add(stream);
+    if (stopped) {
+      stream.end(End.STOPPING);
+    } else {
+      read(stream);
+    }
+  }
+
+  String peerId() {
+    return node.peerId();
+  }
+
+  NodeStatus status() {
+    return status;
+  }
+
+  private Future<NodeStatus> refreshStatus() {
+    return node.latest().map(latest -> status = latest);
+  }
+
+  StreamMetrics metrics() {
+    return metrics;
+  }
+
+  /**
+   * Whether slow clients use so much memory that live events are dropped and only pages are sent.
+   */
+  boolean isFull() {
+    return unsent > maxUnsent;
+  }
+
+  void addUnsent(long bytes) {
+    unsent += bytes;
+  }
+
+  /** Queues a stream for reading its next page. */
+  void read(ServerSentEvents stream) {
+    waiting.add(stream);
+    serve();
+  }
+
+  /** Closes a stream in the feed, and gives it a new number. */
+  void renumber(ServerSentEvents stream) {
+    feed.close(stream.number());
+    open.remove(stream.number());
+    add(stream);
+  }
+
+  void remove(ServerSentEvents stream, StreamQuota.Slot place) {
+    feed.close(stream.number());
+    open.remove(stream.number());
+    quota.free(place);
+  }
+
+  /** Ends a response with a final event. A slow client may not receive it. */
+  void end(StreamedResponse response, Buffer last) {
+    response.end(last, vertx, endTimeoutMs);
+  }
+
+  private void add(ServerSentEvents stream) {
+    stream.number(++lastNumber);
+    open.put(lastNumber, stream);
+  }
+
+  private List<ServerSentEvents> all() {
+    return List.copyOf(open.values());
+  }
+
+  private void serve() {
+    for (int left = Math.min(MAX_TRIED, waiting.size()); left > 0 && reads < MAX_READS; left--) {
+      ServerSentEvents stream = waiting.poll();
+      if (stream.isReading()) {
+        if (stream.takeMemory()) {
+          ask(stream);
+        } else {
+          waiting.add(stream);
+        }
+      }
+    }
+  }
+
+  private void ask(ServerSentEvents stream) {
+    reads++;
+    long number = stream.number();
+    // The first page begins with the state of the node.
+    Future<?> prepared = stream.hasBegun() ? Future.succeededFuture() : refreshStatus();
+    prepared
+        .compose(known -> feed.read(number, stream.user(), stream.cursor()))
+        .onComplete(
+            answer -> {
+              reads--;
+              answered(stream, number, answer);
+              pauseReads();
+            });
+  }
+
+  /**
+   * Reads more pages after a short pause. Without it clients would starve: an event loop handles
+   * their input only when it has no event bus messages left.
+   */
+  private void pauseReads() {
+    if (!readsPaused) {
+      readsPaused = true;
+      vertx.setTimer(
+          1,
+          timer -> {
+            readsPaused = false;
+            serve();
+          });
+    }
+  }
+
+  private void answered(ServerSentEvents stream, long number, AsyncResult<EventPage> answer) {
+    if (answer.succeeded()) {
+      checkSession(answer.result().session());
+    }
+    if (!stream.isReading()) {
+      // The client left while the feed was reading.
+      feed.close(number);
+    } else if (answer.succeeded()) {
+      stream.page(answer.result());
+    } else {
+      stream.failed(answer.cause());
+      failed.add(stream);
+    }
+  }
+
+  private void live(LiveEvents events, Runnable onWritten) {
+    if (events.number() != received + 1) {
+      readAllAgain();
+    }
+    received = events.number();
+    for (long number : events.evicted()) {
+      ServerSentEvents stream = open.get(number);
+      if (stream != null) {
+        stream.end(End.LIMIT);
+      }
+    }
+    fanOut.write(events, onWritten);
+  }
+
+  private void tick() {
+    waiting.addAll(failed);
+    failed.clear();
+    for (ServerSentEvents stream : all()) {
+      int spread = (int) (stream.number() % SPREAD_TICKS);
+      stream.tell(status, HEARTBEAT_TICKS);
+      stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
+    }
+    if (!open.isEmpty()) {
+      refreshStatus();
+    }
+    serve();
+  }
+
+  private void check() {
+    if (!open.isEmpty()) {
+      feed.check().onSuccess(this::checked);
+    }
+  }
+
+  private void checked(EventQuery.Checked answer) {
+    checkSession(answer.session());
+    if (received < expected) {
+      // Some live events were lost. Later ones may still arrive.
+      readAllAgain();
+      received = expected;
+    } else if (received == answer.sent() && fanOut.isDone()) {
+      open.values().stream()
+          .filter(ServerSentEvents::isLive)
+          .forEach(stream -> stream.reached(answer.cursor()));
+    }
+    expected = answer.sent();
+  }
+
+  /** Reads all streams again if the feed has forgotten them. */
+  private void checkSession(long current) {
+    if (current != session) {
+      session = current;
+      received = 0;
+      expected = 0;
+      readAllAgain();
+    }
+  }
+
+  private void readAllAgain() {
+    all().stream().filter(ServerSentEvents::isLive).forEach(ServerSentEvents::readAgain);
+  }
+}

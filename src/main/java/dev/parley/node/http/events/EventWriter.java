@@ -1,0 +1,110 @@
+package dev.parley.node.http.events;
+
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
+import dev.parley.node.http.api.RecordJsonWriter;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
+import io.vertx.core.buffer.Buffer;
+
+/** Writes events as {@code text/event-stream}: a cursor, a kind and a line of JSON. */
+final class EventWriter {
+
+  /** An upper bound for the JSON fields of a record, without its text and control. */
+  private static final int RECORD_BYTES = 1_024;
+
+  private final Buffer out = Buffer.buffer();
+
+  /** Asks the client to connect again a second after the stream has ended. */
+  EventWriter retry() {
+    out.appendString("retry: 1000\n\n");
+    return this;
+  }
+
+  EventWriter event(Event event) {
+    return write(event.cursor(), event.record().domain().kind(), json(event));
+  }
+
+  /** An event, or a signal. A signal has no cursor, since it cannot be read again. */
+  EventWriter delivery(Delivery delivery) {
+    if (delivery.event() != null) {
+      return event(delivery.event());
+    }
+    JsonWriter json = new JsonWriter(RECORD_BYTES);
+    RecordJsonWriter.signal(json, delivery.signal());
+    return write(Signal.KIND, json);
+  }
+
+  /** Tells the client that it has received all missed events. */
+  EventWriter ready(String cursor, String node) {
+    return write(cursor, "ready", new JsonWriter(80).object().field("node", node).end());
+  }
+
+  /** The state of the node. It has no cursor, since each stream begins with the present one. */
+  EventWriter node(NodeStatus status) {
+    return write("node", status.toJson());
+  }
+
+  /** Says that the client must read its lists again. */
+  EventWriter resync(String cursor, Resync reason) {
+    return write(cursor, "resync", reason(reason));
+  }
+
+  /** The final event, with the reason why the node ends the stream. */
+  EventWriter end(String cursor, StreamMetrics.End reason) {
+    return write(cursor, "end", reason(reason));
+  }
+
+  /** A heartbeat: a comment with the current cursor. It triggers no event in the client. */
+  EventWriter heartbeat(String cursor) {
+    out.appendString(":\n");
+    id(cursor).appendString("\n");
+    return this;
+  }
+
+  Buffer toBuffer() {
+    return out;
+  }
+
+  private EventWriter write(String cursor, String kind, JsonWriter data) {
+    id(cursor);
+    return write(kind, data);
+  }
+
+  private EventWriter write(String kind, JsonWriter data) {
+    out.appendString("event: ").appendString(kind).appendString("\ndata: ");
+    out.appendBytes(data.toBytes()).appendString("\n\n");
+    return this;
+  }
+
+  private Buffer id(String cursor) {
+    return out.appendString("id: ").appendString(cursor).appendString("\n");
+  }
+
+  private static JsonWriter reason(Enum<?> reason) {
+    return new JsonWriter(32).object().field("reason", reason.toString()).end();
+  }
+
+  private static JsonWriter json(Event event) {
+    SignedRecord record = event.record();
+    JsonWriter json = new JsonWriter(RECORD_BYTES + 4 * record.contentBytes() / 3);
+    // An expression, so that the compiler asks for every kind.
+    Runnable write =
+        switch (record.domain()) {
+          case MESSAGES -> () -> RecordJsonWriter.message(json, (Message) record);
+          case MEMBERS -> () -> RecordJsonWriter.op(json, (MemberOp) record, event.standing());
+          case IDENTITY -> () -> RecordJsonWriter.identity(json, (Identity) record);
+          case READS ->
+              () -> RecordJsonWriter.read(json, (ReadMark) record, event.kind(), event.peer());
+          case FILES -> throw new IllegalArgumentException("the record of a file is no event");
+        };
+    write.run();
+    return json;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.parley.node.http.events;
+
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.ClientIp;
+import dev.parley.node.http.server.HttpCall;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** The endpoint for live events. */
+public final class EventsApi {
+
+  private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("last-event-id");
+
+  /** Matches this node's cursors, and also any format that another node might use. */
+  private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,256}");
+
+  private final Authenticator authenticator;
+  private final ClientIp clientIp;
+  private final EventStreams streams;
+
+  public EventsApi(Authenticator authenticator, ClientIp clientIp, EventStreams streams) {
+    this.authenticator = authenticator;
+    this.clientIp = clientIp;
+    this.streams = streams;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.EVENTS, this::open);
+  }
+
+  private void open(HttpCall call) {
+    authenticator.requireRequest(call);
+    String cursor = cursor(call);
+    if (HttpMethod.HEAD.equals(call.request().method())) {
+      ServerSentEvents.putHeaders(call.response());
+      call.end(200, null);
+      return;
+    }
+    Object ip = clientIp.of(call.request());
+    streams.open(call.exchange(), ip, call.credentials().user(), cursor);
+  }
+
+  /** The client's last position; null for a new client. */
+  private static String cursor(HttpCall call) {
+    String after = call.query().text("after");
+    if (after != null) {
+      return checked("after", after);
+    }
+    // An empty header is treated as absent.
+    String last = call.request().headers().get(LAST_EVENT_ID);
+    return last == null || last.isEmpty() ? null : checked("Last-Event-ID", last);
+  }
+
+  private static String checked(String field, String cursor) {
+    if (!CURSOR.matcher(cursor).matches()) {
+      throw HttpError.invalid(field, "must be the id of an event");
+    }
+    return cursor;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.parley.node.http.events;
+
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.http.monitor.NodeDescription;
+import dev.parley.node.http.monitor.RecentAnswer;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.Limits;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What the event {@code node} says, so that clients need not poll {@code GET /node}.
+ *
+ * @param limits null if the store has not answered yet
+ * @param replicated for each peer, the time up to which it is known to have the same messages
+ */
+public record NodeStatus(
+    String version, boolean catchingUp, StoreCondition.Limits limits, List<Long> replicated) {
+
+  private static final int MAX_PEERS = 100;
+
+  /** Whether it differs from an earlier one in more than the progress of replication. */
+  boolean isUrgentAfter(NodeStatus earlier) {
+    return catchingUp != earlier.catchingUp || !Objects.equals(limits, earlier.limits);
+  }
+
+  JsonWriter toJson() {
+    JsonWriter json = new JsonWriter(256).object();
+    json.field("version", version).field("catching_up", catchingUp);
+    if (limits != null) {
+      json.field("message_days", limits.messageDays()).field("file_days", limits.fileDays());
+      json.field("largest_file", limits.largestFile());
+    }
+    json.name("replicated").array();
+    replicated.forEach(json::number);
+    return json.endArray().end();
+  }
+
+  /** Asks the store and the network, at most once a second. For one context. */
+  public static final class Source {
+    private final NodeDescription node;
+    private final P2pClient network;
+    private final RecentAnswer<StoreCondition.Limits> limits;
+    private final RecentAnswer<Long> newestMessage;
+
+    public Source(NodeDescription node, ReaderClient reader, P2pClient network) {
+      this.node = node;
+      this.network = network;
+      this.limits =
+          new RecentAnswer<>(
+              () -> reader.condition().map(StoreCondition::limits), null, System::nanoTime);
+      this.newestMessage = new RecentAnswer<>(reader::newestMessage, 0L, System::nanoTime);
+    }
+
+    String peerId() {
+      return node.id().toString();
+    }
+
+    /** Never fails. */
+    Future<NodeStatus> latest() {
+      Future<NetworkState> state = network.state();
+      Future<StoreCondition.Limits> kept = limits.latest();
+      Future<Long> newest = newestMessage.latest();
+      return Future.all(state, kept, newest)
+          .map(
+              all ->
+                  new NodeStatus(
+                      node.version(),
+                      state.result().catchingUp(),
+                      kept.result(),
+                      replicated(state.result(), Hlc.physicalMs(newest.result()))));
+    }
+
+    /** No time is later than the newest message, so they stand still while nobody writes. */
+    private static List<Long> replicated(NetworkState state, long newestMs) {
+      return state.peers().stream()
+          .flatMap(peer -> peer.domains().stream())
+          .filter(one -> one.domain().equals(Domain.MESSAGES.kind()) && one.equalAt() != 0)
+          .map(one -> Math.min(one.equalAt() - Limits.LIVE_EDGE_MS, newestMs))
+          .sorted(Comparator.reverseOrder())
+          .limit(MAX_PEERS)
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,281 @@
+package dev.parley.node.http.events;
+
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.http.events.StreamMetrics.End;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.HttpExchange;
+import dev.parley.node.http.server.MemoryBudget;
+import dev.parley.protocol.Address;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+
+/**
+ * The event stream of one client. It first reads the missed events page by page, then switches to
+ * live events. If the client is too slow, live events are dropped, and read again after the client
+ * has received the earlier ones.
+ */
+final class ServerSentEvents {
+
+  private enum State {
+    /** Waits for a page. */
+    READING,
+    /** Waits until the client has received the written data, then reads the next page. */
+    DRAINING,
+    LIVE,
+    ENDED
+  }
+
+  static final CharSequence CONTENT_TYPE = HttpHeaders.createOptimized("text/event-stream");
+
+  private static final CharSequence BUFFERING = HttpHeaders.createOptimized("x-accel-buffering");
+  private static final CharSequence NO = HttpHeaders.createOptimized("no");
+
+  private final EventStreams streams;
+  private final HttpExchange exchange;
+  private final StreamedResponse response;
+  private final Address user;
+  private State state = State.READING;
+  private long number;
+  private String cursor;
+  private MemoryBudget.Lease memory;
+  private StreamQuota.Slot place;
+
+  /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
+  private boolean ready;
+
+  /** What the client was last told of the node, and how many ticks ago. */
+  private NodeStatus told;
+
+  private int ticksSinceTold;
+
+  /**
+   * @param cursor the client's last position; null to begin with the next event
+   */
+  ServerSentEvents(EventStreams streams, HttpExchange exchange, Address user, String cursor) {
+    this.streams = streams;
+    this.exchange = exchange;
+    this.response = new StreamedResponse(exchange, streams::addUnsent, this::progressed);
+    this.user = user;
+    this.cursor = cursor;
+  }
+
+  /** Prepares a response to {@code GET /events}. */
+  static void putHeaders(HttpServerResponse response) {
+    response.putHeader(HttpHeaders.CONTENT_TYPE, CONTENT_TYPE);
+    response.putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    response.putHeader(BUFFERING, NO);
+  }
+
+  Address user() {
+    return user;
+  }
+
+  String cursor() {
+    return cursor;
+  }
+
+  /** The id of this stream in the event feed. */
+  long number() {
+    return number;
+  }
+
+  void number(long given) {
+    number = given;
+  }
+
+  void place(StreamQuota.Slot taken) {
+    place = taken;
+  }
+
+  boolean hasBegun() {
+    return response.hasBegun();
+  }
+
+  boolean isReading() {
+    return state == State.READING;
+  }
+
+  boolean isLive() {
+    return state == State.LIVE;
+  }
+
+  /** Reserves memory for a page; false if none is free. */
+  boolean takeMemory() {
+    memory = memory == null ? exchange.memory().again() : memory;
+    return memory != null;
+  }
+
+  /** Handles a failed read of the feed. A new client gets an error; others wait for a retry. */
+  void failed(Throwable failure) {
+    if (!response.hasBegun()) {
+      leave();
+      exchange.fail(exchange.errorFor(failure));
+    } else {
+      releaseMemory();
+      // If only the reply was lost, the feed may already treat the old number as live.
+      streams.renumber(this);
+    }
+  }
+
+  /** Writes a page. */
+  void page(EventPage page) {
+    if (exchange.isAnsweredByApplication()) {
+      closed();
+      return;
+    }
+    EventWriter out = new EventWriter();
+    if (!response.hasBegun()) {
+      putHeaders(exchange.response());
+      response.begin();
+      told = streams.status();
+      out.retry().node(told);
+    }
+    cursor = page.cursor();
+    if (page.resync() != null) {
+      ready = false;
+      out.resync(cursor, page.resync());
+      streams.metrics().resync(page.resync());
+    }
+    page.events().forEach(out::event);
+    streams.metrics().sent(page.events().size());
+    if (page.live() && !ready) {
+      ready = true;
+      out.ready(cursor, streams.peerId());
+    }
+    state = page.live() ? State.LIVE : State.DRAINING;
+    Buffer text = out.toBuffer();
+    memory.resize(text.length());
+    memory.startTransfer(() -> end(End.SLOW));
+    response.write(text);
+    continueIfTaken();
+  }
+
+  /** Writes a live event. If the client is slow, drops it; it is sent later as part of a page. */
+  void live(String newCursor, SharedChunk text) {
+    if (!response.isFlushed() || streams.isFull()) {
+      readAgain();
+      return;
+    }
+    cursor = newCursor;
+    streams.metrics().sent(1);
+    response.write(text);
+  }
+
+  /** Writes a signal. A slow client never gets it. */
+  void signal(SharedChunk text) {
+    if (response.isFlushed() && !streams.isFull()) {
+      streams.metrics().sent(1);
+      response.write(text);
+    }
+  }
+
+  /** Advances the cursor: the client has missed nothing up to this position. */
+  void reached(String newCursor) {
+    cursor = newCursor;
+  }
+
+  /** Switches from live events back to pages, starting after the last written event. */
+  void readAgain() {
+    streams.renumber(this);
+    state = State.DRAINING;
+    continueIfTaken();
+  }
+
+  /**
+   * Sends a heartbeat on an idle stream, or disconnects a stalled client.
+   *
+   * @param maxQuiet ticks without a write until a heartbeat is sent
+   * @param maxStalled ticks without progress until the client is disconnected
+   */
+  void tick(int maxQuiet, int maxStalled) {
+    if (state == State.ENDED) {
+      return;
+    }
+    if (response.isStalled(maxStalled)) {
+      end(End.SLOW);
+    } else if (response.isQuiet(maxQuiet)) {
+      response.write(new EventWriter().heartbeat(cursor).toBuffer());
+    }
+  }
+
+  /**
+   * Counts a tick, and tells the client if the state of the node has changed.
+   *
+   * @param minTicks between two such events, unless the change is urgent
+   */
+  void tell(NodeStatus status, int minTicks) {
+    ticksSinceTold = Math.min(ticksSinceTold + 1, minTicks);
+    if (isLive()
+        && response.isFlushed()
+        && (status.isUrgentAfter(told) || ticksSinceTold == minTicks && !status.equals(told))) {
+      told = status;
+      ticksSinceTold = 0;
+      response.write(new EventWriter().node(status).toBuffer());
+    }
+  }
+
+  /** Called when the client has disconnected. */
+  void closed() {
+    if (state != State.ENDED) {
+      leave();
+      // If the response has not begun yet, this frees the resources of the request.
+      exchange.end(200, null);
+    }
+  }
+
+  /** Ends the stream with an {@code end} event. A slow client may not receive it. */
+  void end(End reason) {
+    if (state == State.ENDED) {
+      return;
+    }
+    leave();
+    streams.metrics().ended(reason);
+    if (!response.hasBegun()) {
+      exchange.fail(
+          switch (reason) {
+            case LIMIT -> HttpError.tooManyStreams("of this node");
+            case REMOVED ->
+                HttpError.because(ErrorCode.UNAVAILABLE, "you may no longer use this node");
+            case SLOW, STOPPING -> HttpError.because(ErrorCode.UNAVAILABLE, "the node is stopping");
+          });
+      return;
+    }
+    streams.end(response, new EventWriter().end(cursor, reason).toBuffer());
+  }
+
+  private void leave() {
+    state = State.ENDED;
+    streams.remove(this, place);
+    if (response.isFlushed()) {
+      releaseMemory();
+    }
+  }
+
+  private void progressed() {
+    if (memory != null) {
+      memory.progress();
+    }
+    continueIfTaken();
+  }
+
+  private void continueIfTaken() {
+    // During a read, the memory stays reserved for the next page.
+    if (!response.isFlushed() || state == State.READING) {
+      return;
+    }
+    releaseMemory();
+    if (state == State.DRAINING) {
+      state = State.READING;
+      streams.read(this);
+    }
+  }
+
+  private void releaseMemory() {
+    if (memory != null) {
+      memory.release();
+      memory = null;
+    }
+  }
+}

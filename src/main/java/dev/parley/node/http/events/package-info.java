@@ -1,0 +1,2 @@
+/** The streams of live events. */
+package dev.parley.node.http.events;

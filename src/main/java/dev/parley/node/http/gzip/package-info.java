@@ -1,0 +1,2 @@
+/** Compresses responses quickly. */
+package dev.parley.node.http.gzip;

@@ -1,0 +1,41 @@
+package dev.parley.node.http.monitor;
+
+import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.StoreStats;
+import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.http.server.HttpMetrics;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.InstantSource;
+
+/** Writes all metrics of a node as text for Prometheus. */
+public final class MetricsScraper {
+
+  static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+  private final PrometheusMeterRegistry registry;
+  private final HttpMetrics http;
+  private final NetworkMetrics network;
+  private final FileMetrics files;
+
+  public MetricsScraper(PrometheusMeterRegistry registry, HttpMetrics http, InstantSource clock) {
+    this.registry = registry;
+    this.http = http;
+    this.network = new NetworkMetrics(registry, clock);
+    this.files = new FileMetrics(registry);
+  }
+
+  /**
+   * Takes milliseconds, so call it on a worker thread.
+   *
+   * @param stats null if the store does not answer
+   */
+  public String scrape(
+      StoreStats stats, FileStats ofFiles, StoreCondition condition, NetworkState state) {
+    http.store(stats == null ? HttpMetrics.NO_STORE : stats, condition);
+    http.network(state.discovery().warnings());
+    files.update(ofFiles);
+    network.update(state);
+    return registry.scrape(CONTENT_TYPE);
+  }
+}

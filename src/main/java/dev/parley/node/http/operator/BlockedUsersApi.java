@@ -1,0 +1,115 @@
+package dev.parley.node.http.operator;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.SmallBody;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Endpoints for operators: blocking users at a node that is not private. */
+public final class BlockedUsersApi {
+
+  private final Vertx vertx;
+  private final BlockedUsers blocked;
+  private final Operators operators;
+  private final OperatorAccess access;
+  private final Consumer<Address> disconnect;
+
+  /**
+   * @param blocked null at a private node, where the roster decides
+   * @param disconnect ends the streams and push subscriptions of a user
+   */
+  public BlockedUsersApi(
+      Vertx vertx,
+      BlockedUsers blocked,
+      Operators operators,
+      OperatorAccess access,
+      Consumer<Address> disconnect) {
+    this.vertx = vertx;
+    this.blocked = blocked;
+    this.operators = operators;
+    this.access = access;
+    this.disconnect = disconnect;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.BLOCKED_USERS, this::list);
+    actions.put(Endpoint.BLOCK_USER, this::block);
+    actions.put(Endpoint.UNBLOCK_USER, this::unblock);
+  }
+
+  private void list(HttpCall call) {
+    if (access.admits(call)) {
+      List<Address> users = blocked().list();
+      JsonWriter json = new JsonWriter(32 + 48 * users.size()).object().name("blocked").array();
+      users.forEach(user -> json.string(user.toString()));
+      call.answer(200, json.endArray().end());
+    }
+  }
+
+  private void block(HttpCall call) {
+    if (!access.admitsOnce(call)) {
+      return;
+    }
+    Address user;
+    try {
+      user = Address.parse(SmallBody.text(call, "address"));
+    } catch (Malformed e) {
+      throw HttpError.invalid("address", e.reason());
+    }
+    if (operators.contains(user)) {
+      throw HttpError.invalid("address", "is that of an operator, who cannot be blocked");
+    }
+    change(call, user, true);
+  }
+
+  private void unblock(HttpCall call) {
+    if (access.admitsOnce(call)) {
+      change(call, call.addressParameter("address"), false);
+    }
+  }
+
+  private void change(HttpCall call, Address user, boolean block) {
+    BlockedUsers users = blocked();
+    vertx
+        .executeBlocking(() -> users.set(user, block))
+        .onComplete(saved -> call.run(() -> answer(call, user, saved.cause(), saved.result())));
+  }
+
+  private void answer(HttpCall call, Address user, Throwable failure, Boolean hasRoom) {
+    if (failure != null) {
+      throw HttpError.because(
+          ErrorCode.UNAVAILABLE,
+          "the list cannot be saved in the data directory: " + failure.getMessage());
+    }
+    if (!hasRoom) {
+      throw HttpError.invalid(
+          "address", "cannot be blocked: the list has %d users".formatted(BlockedUsers.MAX_USERS));
+    }
+    disconnectIfBlocked(user);
+    // Again, for a request that had passed the entrance of another event loop just before.
+    vertx.setTimer(1_000, later -> disconnectIfBlocked(user));
+    call.answer(200, new JsonWriter(64).object().field("address", user).end());
+  }
+
+  private void disconnectIfBlocked(Address user) {
+    if (blocked.contains(user)) {
+      disconnect.accept(user);
+    }
+  }
+
+  private BlockedUsers blocked() {
+    if (blocked == null) {
+      throw HttpError.because(
+          ErrorCode.NOT_FOUND, "this node is private: an admin removes users from its roster");
+    }
+    return blocked;
+  }
+}

@@ -1,0 +1,14 @@
+package dev.parley.node.http.operator;
+
+import java.util.List;
+
+/** Changes how much a program logs. Thread-safe. */
+public interface LogControl {
+
+  List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
+
+  /** The current level, one of {@link #LEVELS}. */
+  String level();
+
+  void level(String level);
+}

@@ -1,0 +1,51 @@
+package dev.parley.node.http.operator;
+
+import io.vertx.core.Vertx;
+
+/** Changes the log level temporarily. Thread-safe. */
+public final class LogLevel {
+
+  private final Vertx vertx;
+  private final LogControl control;
+  private final String usual;
+  private long timer = -1;
+  private long untilMs;
+
+  /**
+   * @param control null if the level cannot be changed
+   */
+  public LogLevel(Vertx vertx, LogControl control) {
+    this.vertx = vertx;
+    this.control = control;
+    this.usual = control == null ? null : control.level();
+  }
+
+  /** The current level; null if it cannot be changed. */
+  String level() {
+    return control == null ? null : control.level();
+  }
+
+  /** When the normal level is restored; 0 if the level is not changed. */
+  synchronized long untilMs() {
+    return untilMs;
+  }
+
+  synchronized void change(String level, long nowMs, long durationMs) {
+    if (timer >= 0) {
+      vertx.cancelTimer(timer);
+    }
+    control.level(level);
+    untilMs = nowMs + durationMs;
+    timer = vertx.setTimer(durationMs, done -> restore());
+  }
+
+  /** Restores the normal level. Also called when the node stops. */
+  public synchronized void restore() {
+    if (timer >= 0) {
+      vertx.cancelTimer(timer);
+      control.level(usual);
+      timer = -1;
+      untilMs = 0;
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.parley.node.http.operator;
+
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.JsonWriter;
+import java.time.InstantSource;
+
+/** Access control for the operator endpoints. */
+public final class OperatorAccess {
+
+  private final Authenticator authenticator;
+  private final Operators operators;
+  private final ReplayGuard repeats;
+  private final InstantSource clock;
+
+  public OperatorAccess(
+      Authenticator authenticator, Operators operators, ReplayGuard repeats, InstantSource clock) {
+    this.authenticator = authenticator;
+    this.operators = operators;
+    this.repeats = repeats;
+    this.clock = clock;
+  }
+
+  /** Whether an operator signed the request; otherwise responds with the error. */
+  boolean admits(HttpCall call) {
+    authenticator.requireRequest(call);
+    return isOperator(call);
+  }
+
+  /** Like {@link #admits}, with replay protection: for requests that change something. */
+  boolean admitsOnce(HttpCall call) {
+    byte[] signed = authenticator.requireRequest(call);
+    if (!isOperator(call)) {
+      return false;
+    }
+    repeats.take(signed, call.credentials().ts(), clock.millis());
+    return true;
+  }
+
+  /** Like {@link #admits}, for what only somebody with the node's key file may do. */
+  boolean admitsMachine(HttpCall call) {
+    if (!admits(call)) {
+      return false;
+    }
+    if (operators.isMachine(call.credentials().user())) {
+      return true;
+    }
+    HttpError error =
+        HttpError.because(ErrorCode.NOT_OPERATOR, "only a command with the node's key may do this");
+    call.refuse(error, error.open().field("claimable", false).end());
+    return false;
+  }
+
+  private boolean isOperator(HttpCall call) {
+    call.query();
+    if (call.exchange().isOfOperator() || operators.contains(call.credentials().user())) {
+      return true;
+    }
+    boolean open = operators.isOpen();
+    HttpError error =
+        HttpError.because(
+            ErrorCode.NOT_OPERATOR,
+            open
+                ? "enter the code that the node printed when it started"
+                : "this is for the admins of a private network, and for the addresses in the setting"
+                    + " `operators`");
+    JsonWriter json = error.open().field("claimable", open).end();
+    call.refuse(error, json);
+    return false;
+  }
+}

@@ -1,0 +1,109 @@
+package dev.parley.node.http.operator;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.bus.network.PeerDifferences;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.SmallBody;
+import dev.parley.protocol.JsonWriter;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Endpoints for operators: comparing with peers, adding and blocking them. */
+public final class PeerAdminApi {
+
+  /** Longer than a comparison may take. */
+  private static final DeliveryOptions PATIENT = new DeliveryOptions().setSendTimeout(25_000);
+
+  private final Vertx vertx;
+  private final String address;
+  private final OperatorAccess access;
+
+  public PeerAdminApi(Vertx vertx, Addresses addresses, OperatorAccess access) {
+    this.vertx = vertx;
+    this.address = addresses.peers();
+    this.access = access;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.OPERATOR_COMPARISON, this::compare);
+    actions.put(Endpoint.ADD_BOOTSTRAP, change("address", PeerCommand.AddBootstrap::new));
+    actions.put(Endpoint.REMOVE_BOOTSTRAP, change(null, PeerCommand.RemoveBootstrap::new));
+    actions.put(Endpoint.BLOCK, change("peer_id", PeerCommand.Block::new));
+    actions.put(Endpoint.UNBLOCK, change(null, PeerCommand.Unblock::new));
+  }
+
+  /**
+   * @param field the field of the body that names the peer; null if the path does
+   */
+  private Consumer<HttpCall> change(String field, Function<String, PeerCommand> command) {
+    return call -> {
+      if (access.admitsOnce(call)) {
+        String peer = field == null ? call.parameter() : SmallBody.text(call, field);
+        this.<String>ask(
+            call,
+            command.apply(peer),
+            id -> call.answer(200, new JsonWriter(96).object().field("peer_id", id).end()));
+      }
+    };
+  }
+
+  private void compare(HttpCall call) {
+    if (access.admits(call)) {
+      String peer = SmallBody.text(call, "peer_id");
+      this.<PeerDifferences>ask(
+          call,
+          new PeerCommand.Compare(peer),
+          found -> call.answer(200, DifferencesJson.of(peer, found)));
+    }
+  }
+
+  private <T> void ask(HttpCall call, PeerCommand command, Consumer<T> next) {
+    vertx
+        .eventBus()
+        .<T>request(address, command, PATIENT)
+        .map(Message::body)
+        .onComplete(
+            answer -> call.run(() -> next.accept(answer)),
+            failure ->
+                call.run(
+                    () -> {
+                      throw error(failure);
+                    }));
+  }
+
+  private static HttpError error(Throwable failure) {
+    ReplyFailure type =
+        failure instanceof ReplyException reply ? reply.failureType() : ReplyFailure.ERROR;
+    return switch (type) {
+      case RECIPIENT_FAILURE ->
+          HttpError.because(
+              code(Refused.values()[((ReplyException) failure).failureCode()]),
+              failure.getMessage());
+      case NO_HANDLERS ->
+          HttpError.because(ErrorCode.UNAVAILABLE, "no process with the role p2p is running");
+      default -> HttpError.because(ErrorCode.PEER_FAILED, "there was no answer in time");
+    };
+  }
+
+  private static ErrorCode code(Refused refused) {
+    return switch (refused) {
+      case INVALID -> ErrorCode.VALIDATION;
+      case UNKNOWN -> ErrorCode.NOT_FOUND;
+      case IN_SETTINGS -> ErrorCode.IN_SETTINGS;
+      case BUSY -> ErrorCode.OVERLOADED;
+      case PEER_FAILED -> ErrorCode.PEER_FAILED;
+      case UNAVAILABLE -> ErrorCode.UNAVAILABLE;
+    };
+  }
+}

@@ -1,0 +1,148 @@
+package dev.parley.node.http.operator;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.Signatures;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.Storage;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.server.Authenticator;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Shows admins and operators who stores how much, and admins the groups that nobody uses. */
+public final class StorageApi {
+
+  private static final int MAX_AUTHORS = 10_000;
+  private static final int MAX_PEERS = 100;
+
+  private final Authenticator authenticator;
+  private final Operators operators;
+  private final ReaderClient reader;
+  private final P2pClient network;
+
+  public StorageApi(
+      Authenticator authenticator, Operators operators, ReaderClient reader, P2pClient network) {
+    this.authenticator = authenticator;
+    this.operators = operators;
+    this.reader = reader;
+    this.network = network;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.STORAGE, this::admit);
+    actions.put(Endpoint.UNUSED_GROUPS, this::unusedGroups);
+  }
+
+  private void unusedGroups(HttpCall call) {
+    authenticator.requireRequest(call);
+    QueryParameters query = call.query();
+    Bytes after = query.cursor("after", Hash.LENGTH);
+    Query.UnusedGroups asked =
+        new Query.UnusedGroups(
+            call.addressParameter("address"),
+            query.limit(),
+            after == null ? null : Hash.of(after.view()));
+    ifAdmin(
+        call, () -> call.then(reader.unusedGroups(asked), page -> call.answer(200, json(page))));
+  }
+
+  private void ifAdmin(HttpCall call, Runnable answer) {
+    call.then(
+        reader.standings(List.of(call.credentials().user())),
+        standings -> {
+          if (standings.get(0) != Standing.ADMIN) {
+            throw HttpError.because(ErrorCode.NOT_ADMIN, "this is for the network's admins");
+          }
+          answer.run();
+        });
+  }
+
+  private static JsonWriter json(Storage.Groups page) {
+    JsonWriter json = new JsonWriter(128 + 160 * page.groups().size()).object();
+    json.name("groups").array();
+    for (Storage.Group group : page.groups()) {
+      json.object().field("chat_id", group.chat()).field("kind", group.kind().toString());
+      json.field("nonce", group.nonce().toHex()).end();
+    }
+    json.endArray().name("next");
+    return (page.next() == null ? json.nullValue() : json.hex(page.next())).end();
+  }
+
+  private void admit(HttpCall call) {
+    authenticator.requireRequest(call);
+    QueryParameters query = call.query();
+    Query.LargestAuthors asked =
+        new Query.LargestAuthors(query.limit(MAX_AUTHORS), standing(query.text("standing")));
+    if (operators.contains(call.credentials())) {
+      answer(call, asked);
+    } else {
+      ifAdmin(call, () -> answer(call, asked));
+    }
+  }
+
+  private static Standing standing(String name) {
+    if (name == null) {
+      return null;
+    }
+    return Stream.of(Standing.values())
+        .filter(standing -> standing.toString().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () -> HttpError.invalid("standing", "must be admin, member, node, former or stranger"));
+  }
+
+  private void answer(HttpCall call, Query.LargestAuthors asked) {
+    Future<Storage> storage = reader.largestAuthors(asked);
+    Future<NetworkState> state = network.state();
+    call.then(
+        Future.all(storage, state),
+        all -> call.answer(200, json(storage.result(), state.result())));
+  }
+
+  private static JsonWriter json(Storage storage, NetworkState state) {
+    JsonWriter json = new JsonWriter(1_024 + 96 * storage.authors().size()).object();
+    json.field("total", storage.total()).field("strangers", storage.strangers());
+    json.name("authors").array();
+    for (Storage.Author author : storage.authors()) {
+      json.object().field("address", author.address()).field("bytes", author.bytes());
+      json.field("standing", author.standing().toString()).end();
+    }
+    json.endArray().name("peers").array();
+    state.contacts().stream()
+        .sorted(Comparator.comparingLong(NetworkState.Contact::bytes).reversed())
+        .limit(MAX_PEERS)
+        .forEach(peer -> peer(json, peer));
+    return json.endArray().end();
+  }
+
+  private static void peer(JsonWriter json, NetworkState.Contact peer) {
+    json.object().field("peer_id", peer.id()).field("address", addressOf(peer));
+    json.field("bytes", peer.bytes()).field("stranger_bytes", peer.strangerBytes()).end();
+  }
+
+  /** Null if the peer's key is not of secp256k1. */
+  private static String addressOf(NetworkState.Contact peer) {
+    try {
+      return Objects.toString(Signatures.addressOf(NodeId.parse(peer.id())), null);
+    } catch (Malformed otherKindOfKey) {
+      return null;
+    }
+  }
+}

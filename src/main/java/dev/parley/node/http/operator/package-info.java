@@ -1,0 +1,2 @@
+/** The endpoints for operators, and who may call them. */
+package dev.parley.node.http.operator;

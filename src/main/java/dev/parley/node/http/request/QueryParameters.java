@@ -1,0 +1,189 @@
+package dev.parley.node.http.request;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.MessageRange;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.InboxFilter;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Parses a query string. Refuses unknown and repeated parameters. */
+public final class QueryParameters {
+
+  public static final int MAX_PAGE = 500;
+
+  private static final int DEFAULT_PAGE = 50;
+  private static final long MAX_MS = Hlc.physicalMs(Long.MAX_VALUE);
+
+  private static final Pattern NAME = Pattern.compile("[a-z_]{1,16}");
+
+  private final Map<String, String> values = new HashMap<>();
+
+  /**
+   * @param query what follows the question mark, null if there is none
+   */
+  public QueryParameters(String query, Set<String> known) {
+    int at = query == null || query.isEmpty() ? -1 : 0;
+    while (at >= 0) {
+      int ampersand = query.indexOf('&', at);
+      int end = ampersand < 0 ? query.length() : ampersand;
+      if (end > at) {
+        add(query.substring(at, end), known);
+      }
+      at = ampersand < 0 ? -1 : ampersand + 1;
+    }
+  }
+
+  /**
+   * Throws if a query has an invalid escape.
+   *
+   * @param query null for none
+   */
+  public static void requireValidEscapes(String query) {
+    if (query == null || query.indexOf('%') < 0) {
+      return;
+    }
+    for (String pair : query.split("&")) {
+      String name = pair.substring(0, Math.max(0, pair.indexOf('=')));
+      Percent.decode(pair, true, NAME.matcher(name).matches() ? name : "query");
+    }
+  }
+
+  private void add(String pair, Set<String> known) {
+    int equals = pair.indexOf('=');
+    String name = Percent.decode(equals < 0 ? pair : pair.substring(0, equals), true, "query");
+    if (!known.contains(name)) {
+      throw HttpError.invalid(
+          name.length() > 64 ? "query" : name, "is not a query parameter of this request");
+    }
+    String value = equals < 0 ? "" : Percent.decode(pair.substring(equals + 1), true, name);
+    if (values.put(name, value) != null) {
+      throw HttpError.invalid(name, "must not be repeated");
+    }
+  }
+
+  public Wait waitUntil() {
+    String wait = values.get("wait");
+    if (wait == null) {
+      return Wait.ACCEPTED;
+    }
+    return switch (wait) {
+      case "committed" -> Wait.COMMITTED;
+      case "replicated" -> Wait.REPLICATED;
+      default -> throw HttpError.invalid("wait", "must be committed or replicated");
+    };
+  }
+
+  /**
+   * Whether the writer is to answer only when the record is durable. With {@code wait=replicated}
+   * it answers earlier, so that the record travels while the disk syncs.
+   */
+  public boolean untilDurable() {
+    return waitUntil() == Wait.COMMITTED;
+  }
+
+  public int limit() {
+    return limit(MAX_PAGE);
+  }
+
+  public int limit(int max) {
+    return (int) number("limit", DEFAULT_PAGE, 1, max);
+  }
+
+  public InboxFilter only() {
+    String only = values.get("only");
+    if (only == null) {
+      return InboxFilter.ALL;
+    }
+    for (InboxFilter filter : List.of(InboxFilter.ACCEPTED, InboxFilter.REQUESTS)) {
+      if (only.equals(filter.toString())) {
+        return filter;
+      }
+    }
+    throw HttpError.invalid("only", "must be accepted or requests");
+  }
+
+  /** The raw value, null if absent. */
+  public String text(String name) {
+    return values.get(name);
+  }
+
+  /** An address; null if it is absent. */
+  public Address address(String name) {
+    String text = text(name);
+    try {
+      return text == null ? null : Address.parse(text);
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(name, malformed.reason());
+    }
+  }
+
+  /** The cursor of the previous page, null if absent. */
+  public Bytes cursor(String name, int bytes) {
+    return cursor(name, bytes, 1);
+  }
+
+  /** The same for a cursor of several parts, each of this size. */
+  public Bytes cursor(String name, int bytes, int maxParts) {
+    String text = values.get(name);
+    return text == null ? null : parseCursor(name, text, bytes, maxParts);
+  }
+
+  /** Parses such a cursor, wherever the request has it. */
+  public static Bytes parseCursor(String name, String text, int bytes, int maxParts) {
+    int parts = text.length() / (2 * bytes);
+    if (parts >= 1 && parts <= maxParts && text.length() == 2 * bytes * parts) {
+      try {
+        return Bytes.of(HexFormat.of().parseHex(text));
+      } catch (IllegalArgumentException notHex) {
+        // Refused below.
+      }
+    }
+    String digits =
+        2 * bytes
+            + " hex digits"
+            + (maxParts == 1 ? "" : ", or of up to " + maxParts + " such parts");
+    throw HttpError.invalid(name, "must be a cursor of " + digits);
+  }
+
+  public MessageRange range() {
+    boolean ascending = ascending();
+    Bytes after = MessageCursor.parse("after", values.get("after"), ascending);
+    long from = number("from_ts", 0, 0, MAX_MS);
+    long to = number("to_ts", MAX_MS, 0, MAX_MS);
+    // In descending order, the next page has earlier messages.
+    return new MessageRange(
+        ascending ? after : null, ascending ? null : after, from, to, ascending, limit());
+  }
+
+  private boolean ascending() {
+    String order = values.getOrDefault("order", "desc");
+    if (!order.equals("asc") && !order.equals("desc")) {
+      throw HttpError.invalid("order", "must be asc or desc");
+    }
+    return order.equals("asc");
+  }
+
+  private long number(String name, long absent, long min, long max) {
+    String text = values.get(name);
+    if (text == null) {
+      return absent;
+    }
+    long value;
+    try {
+      value = Hlc.parse(text, name);
+    } catch (Malformed notNumber) {
+      value = -1;
+    }
+    if (value < min || value > max) {
+      throw HttpError.invalid(name, "must be a number from " + min + " to " + max);
+    }
+    return value;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.parley.node.http.server;
+
+import dev.parley.base.netty.Channels;
+import dev.parley.base.netty.RequestDecoder;
+import dev.parley.node.http.request.ErrorCode;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundInvoker;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.http.Http1ServerConfig;
+import io.vertx.core.http.HttpConnection;
+
+/** Settings of every connection that Vert.x has no options for. */
+public final class ConnectionSettings {
+
+  private static final int READ_BYTES = 16 * 1024;
+
+  private ConnectionSettings() {}
+
+  /** Call this as early as possible: with TLS, before the handshake. */
+  public static void accepted(Channel channel) {
+    AcceptGate.install(channel);
+    // By default Netty reads up to a megabyte from one connection before the next one has a turn.
+    channel
+        .config()
+        .setRecvByteBufAllocator(
+            new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES).maxMessagesPerRead(1));
+  }
+
+  /** Call this when a connection of HTTP/1 is opened. */
+  public static RequestTimeoutHandler apply(
+      HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
+    Channel channel = Channels.of(connection);
+    if (!connection.isSsl()) {
+      accepted(channel);
+    }
+    RequestDecoder.install(
+        connection,
+        new Http1ServerConfig()
+            .setMaxHeaderSize(limits.headerBytes())
+            .setMaxInitialLineLength(limits.uriBytes()));
+    Channels.addBeforeVertx(channel.pipeline(), new StrictHead());
+    return RequestTimeoutHandler.watch(
+        channel.pipeline(),
+        limits.request().toNanos(),
+        () -> metrics.refused(ErrorCode.REQUEST_TIMEOUT));
+  }
+
+  /**
+   * Prepares for a long-lived response: removes the idle timeout and drops all further input from
+   * the client. The connection must be closed afterwards.
+   *
+   * @return writes bytes to the socket without passing any handler but that of TLS
+   */
+  public static ChannelOutboundInvoker onlyWrite(HttpConnection connection) {
+    ChannelPipeline pipeline = Channels.of(connection).pipeline();
+    if (pipeline.get(IdleStateHandler.class) != null) {
+      pipeline.remove(IdleStateHandler.class);
+    }
+    return addFirstPlain(pipeline, Dropping.INPUT);
+  }
+
+  /** Adds a handler as near to the socket as it can be and still see plain bytes. */
+  static ChannelHandlerContext addFirstPlain(ChannelPipeline pipeline, ChannelHandler handler) {
+    ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+    if (tls == null) {
+      pipeline.addFirst(handler);
+    } else {
+      pipeline.addAfter(tls.name(), null, handler);
+    }
+    return pipeline.context(handler);
+  }
+
+  /** Drops everything that a client sends. */
+  @ChannelHandler.Sharable
+  private static final class Dropping extends ChannelInboundHandlerAdapter {
+
+    static final Dropping INPUT = new Dropping();
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ReferenceCountUtil.release(message);
+    }
+  }
+
+  /**
+   * Stops or resumes reading from a client. Pausing the request is not enough: some of the data
+   * after it would still be read into memory.
+   */
+  static void read(HttpConnection connection, boolean enabled) {
+    Channels.of(connection).config().setAutoRead(enabled);
+  }
+}

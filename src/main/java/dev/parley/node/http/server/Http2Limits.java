@@ -1,0 +1,265 @@
+package dev.parley.node.http.server;
+
+import dev.parley.base.TokenBucket;
+import dev.parley.base.netty.Channels;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.AttributeKey;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The limits of one HTTP/2 connection to the node's own server. The times of single requests are
+ * limited by {@link BodyReader} and {@link ResponseWriter}.
+ */
+public final class Http2Limits implements ConnectionActivity {
+
+  /** What a client may send of a body that the node is not reading yet. */
+  static final int STREAM_WINDOW_BYTES = 65_535;
+
+  private static final int CONNECTION_WINDOW_BYTES = 1024 * 1024;
+
+  private static final int MAX_STREAMS = 100;
+
+  /** How many streams may be cancelled in {@link #RESET_SECONDS} ("rapid reset"). */
+  private static final int MAX_RESETS = 200;
+
+  private static final int RESET_SECONDS = 30;
+
+  /** How many pings, settings and tiny pieces of a body may come at once. */
+  private static final int MAX_SMALL_FRAMES = 200;
+
+  /** Flow control holds back bodies, but not the heads of responses. */
+  private static final int MAX_UNSENT_BYTES = 256 * 1024;
+
+  private static final int SMALL_FRAMES_PER_SECOND = 20;
+  private static final int TINY_BYTES = 256;
+
+  private static final AttributeKey<Http2Limits> KEY =
+      AttributeKey.valueOf(Http2Limits.class, "limits");
+
+  private final ChannelHandlerContext context;
+  private final Http2ConnectionHandler codec;
+  private final Object ip;
+  private final long idleNanos;
+  private long lastStart = System.nanoTime();
+  private long lastEnd = lastStart;
+  private long unsentAtCheck;
+  private boolean isClosing;
+  private Future<?> check;
+  private Http2Heads heads;
+
+  private Http2Limits(ChannelHandlerContext context, Object ip, HttpLimits limits) {
+    this.context = context;
+    this.codec = (Http2ConnectionHandler) context.handler();
+    this.ip = ip;
+    this.idleNanos = limits.idle().toNanos();
+  }
+
+  /** Sets the limits that Vert.x has options for. */
+  public static void announce(HttpServerOptions server, HttpLimits limits) {
+    server.setInitialSettings(
+        new io.vertx.core.http.Http2Settings()
+            .setMaxConcurrentStreams(MAX_STREAMS)
+            .setInitialWindowSize(STREAM_WINDOW_BYTES)
+            .setMaxHeaderListSize(limits.headerBytes() + limits.uriBytes()));
+    server.setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
+    server.setHttp2RstFloodMaxRstFramePerWindow(MAX_RESETS);
+    server.setHttp2RstFloodWindowDuration(RESET_SECONDS);
+    server.setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
+  }
+
+  /** Watches a connection. Call this when it is opened. */
+  public static Http2Limits watch(HttpConnection connection, HttpLimits limits, OpenStreams all) {
+    ChannelPipeline pipeline = Channels.of(connection).pipeline();
+    // It would close a quiet event stream, and any ping would reset it.
+    pipeline.remove(IdleStateHandler.class);
+    Http2Limits watch =
+        new Http2Limits(
+            pipeline.context(Http2ConnectionHandler.class),
+            ClientIp.of(connection.remoteAddress()),
+            limits);
+    watch.start(all);
+    return watch;
+  }
+
+  /** The limits of a request's connection; null on the server of an application. */
+  static Http2Limits of(HttpServerRequest request) {
+    return Channels.of(request.connection()).attr(KEY).get();
+  }
+
+  /** Frees the headers of a request to the node's own server, whose response may last long. */
+  public static void clearHeaders(HttpServerRequest request) {
+    request.headers().clear();
+    Http2Limits connection = of(request);
+    if (connection != null) {
+      connection.heads.cleared((int) request.streamId());
+    }
+  }
+
+  private void start(OpenStreams all) {
+    context.channel().attr(KEY).set(this);
+    // Also for a client that never acknowledges the settings.
+    codec.connection().remote().maxActiveStreams(MAX_STREAMS);
+    codec.connection().addListener(new Streams(all));
+    forgetFirstSettings();
+    heads = new Http2Heads(codec, this, all);
+    codec.decoder().frameListener(heads);
+    codec.decoder().frameListener(new SmallFrames());
+    schedule(idleNanos);
+    context.channel().closeFuture().addListener(closed -> check.cancel(false));
+  }
+
+  /**
+   * Netty has applied the client's settings. Vert.x only keeps the latest ones, with any number of
+   * unknown entries. So it gets empty ones now, and no later ones.
+   */
+  private void forgetFirstSettings() {
+    try {
+      codec.decoder().frameListener().onSettingsRead(context, new Http2Settings());
+    } catch (Http2Exception e) {
+      codec.onError(context, false, e);
+    }
+  }
+
+  @Override
+  public boolean isIdle() {
+    return codec.connection().numActiveStreams() == 0;
+  }
+
+  @Override
+  public long lastStart() {
+    return lastStart;
+  }
+
+  boolean isClosing() {
+    return isClosing;
+  }
+
+  Object ip() {
+    return ip;
+  }
+
+  /** Resets a stream, even after the end of its response was written, which Vert.x refuses. */
+  void reset(HttpServerRequest request, Http2Error reason) {
+    int stream = (int) request.streamId();
+    if (codec.connection().stream(stream) != null) {
+      codec.resetStream(context, stream, reason.code(), context.newPromise());
+      context.channel().flush();
+    }
+  }
+
+  /** Closes the connection with all its streams, after the frames that are being read. */
+  void close() {
+    if (!isClosing) {
+      isClosing = true;
+      context.executor().execute(context::close);
+    }
+  }
+
+  private void schedule(long nanos) {
+    check = context.executor().schedule(this::check, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** Closes the connection if it has no requests, or if the client has stopped reading. */
+  private void check() {
+    long unsent = context.channel().bytesBeforeWritable();
+    long quiet = System.nanoTime() - lastEnd;
+    if (unsentAtCheck > 0 && unsent >= unsentAtCheck && quiet >= idleNanos) {
+      close();
+    } else if (isIdle() && quiet >= idleNanos) {
+      // With GOAWAY, so that the client knows which requests it may send again.
+      context.channel().close();
+    } else {
+      unsentAtCheck = unsent;
+      schedule(isIdle() ? idleNanos - quiet : idleNanos);
+    }
+  }
+
+  private final class Streams extends Http2ConnectionAdapter {
+
+    private final OpenStreams all;
+
+    Streams(OpenStreams all) {
+      this.all = all;
+    }
+
+    @Override
+    public void onStreamActive(Http2Stream stream) {
+      lastStart = System.nanoTime();
+      if (context.channel().bytesBeforeWritable() > MAX_UNSENT_BYTES) {
+        close();
+      }
+      if (!isClosing) {
+        all.opened(Http2Limits.this);
+      }
+    }
+
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+      lastEnd = System.nanoTime();
+      heads.closed(stream);
+      all.closed(Http2Limits.this);
+    }
+  }
+
+  /** Limits the frames that take much more memory than their size: as an answer, or in a queue. */
+  private final class SmallFrames extends Http2FrameListenerDecorator {
+
+    private final TokenBucket frames =
+        new TokenBucket(SMALL_FRAMES_PER_SECOND, MAX_SMALL_FRAMES, millis());
+    private final Http2Connection.PropertyKey hasData = codec.connection().newKey();
+
+    SmallFrames() {
+      super(codec.decoder().frameListener());
+    }
+
+    @Override
+    public void onPingRead(ChannelHandlerContext at, long data) throws Http2Exception {
+      count();
+      super.onPingRead(at, data);
+    }
+
+    @Override
+    public void onSettingsRead(ChannelHandlerContext at, Http2Settings settings)
+        throws Http2Exception {
+      count();
+    }
+
+    @Override
+    public int onDataRead(
+        ChannelHandlerContext at, int id, ByteBuf data, int padding, boolean isLast)
+        throws Http2Exception {
+      if (data.readableBytes() < TINY_BYTES && !isLast) {
+        // Some clients send a short body in one frame, and its end in another.
+        if (codec.connection().stream(id).setProperty(hasData, Boolean.TRUE) != null) {
+          count();
+        }
+      }
+      return super.onDataRead(at, id, data, padding, isLast);
+    }
+
+    private void count() throws Http2Exception {
+      if (!frames.tryTake(millis())) {
+        throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many small frames");
+      }
+    }
+
+    private static long millis() {
+      return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.parley.node.http.server;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.netty.Buffers;
+import dev.parley.node.http.gzip.Gzip;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.JsonWriter;
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A request that {@link RequestPipeline} has admitted, with its whole body. Immutable.
+ *
+ * @param parameter the decoded parameter of the path, null if it has none
+ * @param credentials what the client claims, not yet verified; null if the request is not signed
+ */
+public record HttpCall(
+    HttpExchange exchange,
+    Endpoint endpoint,
+    String parameter,
+    Credentials credentials,
+    byte[] body) {
+
+  private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
+
+  private static final CharSequence BINARY = HttpHeaders.createOptimized(BodyReader.BINARY);
+
+  /** Shorter responses fit into a few packets anyway. */
+  private static final int MIN_GZIP_BYTES = 4_096;
+
+  public HttpServerRequest request() {
+    return exchange.request();
+  }
+
+  public RoutingContext routing() {
+    return exchange.routed().routing();
+  }
+
+  public HttpServerResponse response() {
+    return exchange.response();
+  }
+
+  /** The BLAKE3 hash of the body, which a request's signature covers. */
+  public Hash bodyHash() {
+    Hash known = exchange.bodyHash();
+    return known == null ? Hash.of(Blake3.hash(body)) : known;
+  }
+
+  public Address addressParameter(String field) {
+    return parameter(field, Address::parse);
+  }
+
+  public Hash chatParameter() {
+    return hashParameter("chat_id");
+  }
+
+  public Hash hashParameter(String field) {
+    return parameter(field, Hash::parse);
+  }
+
+  private <T> T parameter(String field, Function<String, T> parser) {
+    try {
+      return parser.apply(parameter);
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(field, malformed.reason());
+    }
+  }
+
+  public QueryParameters query() {
+    return new QueryParameters(request().query(), endpoint.query());
+  }
+
+  /** Runs a later step of the work, and responds with an error if it throws. */
+  public void run(Runnable step) {
+    exchange.run(step);
+  }
+
+  /** Continues with the result of a future, or responds with its failure. */
+  public <T> void then(Future<T> future, Consumer<T> next) {
+    future.onComplete(
+        result -> {
+          if (result.succeeded()) {
+            run(() -> next.accept(result.result()));
+          } else {
+            exchange.fail(exchange.errorFor(result.cause()));
+          }
+        });
+  }
+
+  /** Responds with JSON that no other call uses. */
+  public void answer(int status, JsonWriter json) {
+    response().putHeader(HttpHeaders.CONTENT_TYPE, JSON);
+    response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    byte[] content = json.toBytes();
+    if (content.length > MIN_GZIP_BYTES && !endpoint.mixesSecrets() && Gzip.isAccepted(request())) {
+      response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+      end(status, Gzip.compressQuickly(content));
+    } else {
+      end(status, Buffer.buffer(content));
+    }
+  }
+
+  /** Responds with encrypted bytes, which no compression would shorten. */
+  public void answer(Bytes content) {
+    response().putHeader(HttpHeaders.CONTENT_TYPE, BINARY);
+    response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    end(200, Buffers.wrap(Unpooled.wrappedBuffer(content.view())));
+  }
+
+  /** Responds with 204. */
+  public void answerNothing() {
+    response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    end(204, null);
+  }
+
+  /** Responds with an error whose JSON has additional fields. */
+  public void refuse(HttpError error, JsonWriter problem) {
+    exchange.fail(error, problem);
+  }
+
+  /** Responds with a body, null for none. The caller has already set the headers. */
+  public void end(int status, Buffer content) {
+    exchange.end(status, content);
+  }
+}

@@ -1,0 +1,166 @@
+package dev.parley.node.http.server;
+
+import java.time.Duration;
+
+/**
+ * Limits of the HTTP server, for all event loops together. Immutable.
+ *
+ * @param bodyBytes maximum size of a request body, 256 KiB; above it 413
+ * @param memoryBytes memory for requests and responses, from a body's first byte until the client
+ *     has the response, a fifth of the heap; above it requests wait for up to 5 s, then 503
+ * @param inFlight complete requests without a response, 2 400; above it 503
+ * @param connections open connections, 20 000, or fewer if the heap is small; above it a new one
+ *     replaces an idle one
+ * @param connectionsPerIp the same for one IPv4 address or IPv6 /64, 1 000; not behind a trusted
+ *     proxy
+ * @param headerBytes maximum size of the headers, 8 KiB; above it 431
+ * @param uriBytes maximum length of the request line, 4 KiB; above it 414
+ * @param backlog connections that wait in the kernel to be accepted, 4 096
+ * @param idle time after which a silent connection is closed, 30 s
+ * @param request time that a request may take to arrive, 10 s; then 408
+ */
+public record HttpLimits(
+    int bodyBytes,
+    long memoryBytes,
+    int inFlight,
+    int connections,
+    int connectionsPerIp,
+    int headerBytes,
+    int uriBytes,
+    int backlog,
+    Duration idle,
+    Duration request) {
+
+  /** Heap that an idle connection takes, also one with an event stream. */
+  public static final int CONNECTION_BYTES = 6 * 1024;
+
+  /** The same with TLS and HTTP/2. */
+  public static final int TLS_CONNECTION_BYTES = 24 * 1024;
+
+  private static final long HEAP = Runtime.getRuntime().maxMemory();
+
+  public HttpLimits {
+    positive(bodyBytes, "bodyBytes");
+    positive(memoryBytes, "memoryBytes");
+    positive(inFlight, "inFlight");
+    positive(connections, "connections");
+    positive(connectionsPerIp, "connectionsPerIp");
+    positive(headerBytes, "headerBytes");
+    positive(uriBytes, "uriBytes");
+    positive(backlog, "backlog");
+    positive(idle.toMillis(), "idle");
+    positive(request.toMillis(), "request");
+  }
+
+  public static HttpLimits defaults() {
+    return new HttpLimits(
+        256 * 1024,
+        HEAP / 5,
+        2_400,
+        (int) Math.min(20_000, HEAP / 5 / CONNECTION_BYTES),
+        1_000,
+        8 * 1024,
+        4 * 1024,
+        4_096,
+        Duration.ofSeconds(30),
+        Duration.ofSeconds(10));
+  }
+
+  public HttpLimits withBodyBytes(int bodyBytes) {
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
+  }
+
+  public HttpLimits withInFlight(int inFlight) {
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
+  }
+
+  public HttpLimits withMemoryBytes(long memoryBytes) {
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
+  }
+
+  public HttpLimits withConnections(int connections, int connectionsPerIp) {
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
+  }
+
+  public HttpLimits withTimes(Duration idle, Duration request) {
+    return new HttpLimits(
+        bodyBytes,
+        memoryBytes,
+        inFlight,
+        connections,
+        connectionsPerIp,
+        headerBytes,
+        uriBytes,
+        backlog,
+        idle,
+        request);
+  }
+
+  /** These limits, with no more connections than fit into a fifth of the heap if they use TLS. */
+  public HttpLimits forTls() {
+    int fitting = (int) Math.min(connections, HEAP / 5 / TLS_CONNECTION_BYTES);
+    return withConnections(fitting, connectionsPerIp);
+  }
+
+  /** How many connections may be in their TLS handshake, besides the open ones. */
+  public int handshakes() {
+    return Math.max(16, connections / 8);
+  }
+
+  /** The limits of one of several event loops: its share of memory, requests and connections. */
+  public HttpLimits dividedBy(int loops) {
+    return withMemoryBytes(Math.max(1, memoryBytes / loops))
+        .withInFlight(share(inFlight, loops))
+        .withConnections(share(connections, loops), share(connectionsPerIp, loops));
+  }
+
+  private static int share(int limit, int loops) {
+    return Math.max(1, (limit + loops - 1) / loops);
+  }
+
+  private static void positive(long value, String name) {
+    if (value <= 0) {
+      throw new IllegalArgumentException(name + " must be positive");
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.parley.node.http.server;
+
+import dev.parley.protocol.Limits;
+
+/** The size of a response with several identities. */
+public final class IdentitiesSize {
+
+  /** Enough for all readers of an encrypted group. */
+  public static final int MAX_USERS = 256;
+
+  /** What a user takes at least in the request: an address in quotes. */
+  private static final int ADDRESS_BYTES = 44;
+
+  private IdentitiesSize() {}
+
+  /** The most that an identity takes in JSON. */
+  public static int jsonBytes(int blobBytes) {
+    return 512 + 4 * blobBytes / 3;
+  }
+
+  /** The size with the longest identities of as many users as a body of this length can name. */
+  static long longestResponse(long bodyBytes) {
+    return Math.min(MAX_USERS, bodyBytes / ADDRESS_BYTES) * jsonBytes(Limits.BLOB_BYTES);
+  }
+}

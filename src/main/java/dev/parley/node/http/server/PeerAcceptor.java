@@ -1,0 +1,48 @@
+package dev.parley.node.http.server;
+
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import io.netty.channel.Channel;
+import io.vertx.core.Future;
+import java.net.InetSocketAddress;
+
+/** Takes the connections on which other nodes ask for a WebSocket. Any event loop may call it. */
+public interface PeerAcceptor {
+
+  /** For a process that runs no libp2p host. */
+  PeerAcceptor NONE =
+      refusing(
+          "this process does not have the role p2p. Connect to the process of this node that has"
+              + " it");
+
+  /**
+   * Returns why a peer is refused; null if it may connect.
+   *
+   * @param isDirect whether the peer is on this machine, and no proxy is in between
+   */
+  HttpError refusal(boolean isDirect);
+
+  /**
+   * Answers the upgrade, and owns the connection from then on.
+   *
+   * @param channel belongs to no event loop once it is there
+   * @param remote the peer's address, which is not the channel's behind a proxy
+   * @param key the request's Sec-WebSocket-Key
+   */
+  void accept(Future<Channel> channel, InetSocketAddress remote, String key);
+
+  /** Refuses every peer, and tells it why. */
+  static PeerAcceptor refusing(String reason) {
+    return new PeerAcceptor() {
+      @Override
+      public HttpError refusal(boolean isDirect) {
+        return HttpError.because(ErrorCode.PEERS_REFUSED, reason);
+      }
+
+      @Override
+      public void accept(Future<Channel> channel, InetSocketAddress remote, String key) {
+        throw new IllegalStateException(reason);
+      }
+    };
+  }
+}

@@ -1,0 +1,38 @@
+package dev.parley.node.http.server;
+
+import dev.parley.node.http.request.JsonReader;
+
+/** Reads request bodies that have at most one field. */
+public final class SmallBody {
+
+  /** Longer than any address of a peer or of a push service. */
+  private static final int MAX_TEXT = 1_024;
+
+  private SmallBody() {}
+
+  /** Requires the body to be an empty object. */
+  public static void empty(HttpCall call) {
+    try (JsonReader in = JsonReader.open(call.body())) {
+      if (in.nextField() != null) {
+        throw in.unknown();
+      }
+    }
+  }
+
+  /** Reads a body that has exactly one string field. */
+  public static String text(HttpCall call, String field) {
+    String value = null;
+    try (JsonReader in = JsonReader.open(call.body())) {
+      for (String name = in.nextField(); name != null; name = in.nextField()) {
+        if (!name.equals(field)) {
+          throw in.unknown();
+        }
+        value = in.string();
+        if (value.length() > MAX_TEXT) {
+          throw in.invalid("must have at most " + MAX_TEXT + " characters");
+        }
+      }
+      return in.required(value, field);
+    }
+  }
+}

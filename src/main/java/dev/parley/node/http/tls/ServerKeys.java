@@ -1,0 +1,74 @@
+package dev.parley.node.http.tls;
+
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+/** Gives each handshake the current certificate, or that of a challenge. */
+final class ServerKeys extends X509ExtendedKeyManager {
+
+  /** The protocol by which an authority asks for the answer to its challenge (RFC 8737). */
+  static final String ACME_PROTOCOL = "acme-tls/1";
+
+  private static final String ALIAS = "node";
+
+  private final Certificates certificates;
+
+  /**
+   * A handshake asks for alias, key and chain in three calls. A renewal between them must not give
+   * it the old key with the new chain.
+   */
+  @SuppressWarnings("ThreadLocalUsage") // Each server has its own keys.
+  private final ThreadLocal<CertifiedKey> chosen = new ThreadLocal<>();
+
+  ServerKeys(Certificates certificates) {
+    this.certificates = certificates;
+  }
+
+  @Override
+  public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
+    CertifiedKey certified =
+        ACME_PROTOCOL.equals(engine.getHandshakeApplicationProtocol())
+            ? certificates.challenge()
+            : certificates.current();
+    if (certified == null
+        || !certified.certificate().getPublicKey().getAlgorithm().equals(keyType)) {
+      return null;
+    }
+    chosen.set(certified);
+    return ALIAS;
+  }
+
+  @Override
+  public PrivateKey getPrivateKey(String alias) {
+    return chosen.get().key();
+  }
+
+  @Override
+  public X509Certificate[] getCertificateChain(String alias) {
+    return chosen.get().chain().toArray(X509Certificate[]::new);
+  }
+
+  @Override
+  public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+    return null;
+  }
+
+  @Override
+  public String[] getServerAliases(String keyType, Principal[] issuers) {
+    return null;
+  }
+
+  @Override
+  public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+    return null;
+  }
+
+  @Override
+  public String[] getClientAliases(String keyType, Principal[] issuers) {
+    return null;
+  }
+}

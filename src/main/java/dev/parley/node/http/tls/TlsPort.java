@@ -1,0 +1,66 @@
+package dev.parley.node.http.tls;
+
+import dev.parley.base.netty.Channels;
+import dev.parley.node.http.server.Http2Limits;
+import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.http.server.HttpMetrics;
+import dev.parley.node.http.server.RateLimit;
+import io.netty.handler.ssl.SslContext;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.spi.tls.SslContextFactory;
+import java.io.UncheckedIOException;
+import javax.net.ssl.SSLException;
+
+/** What all event loops of the HTTPS port share. Thread-safe. */
+public final class TlsPort {
+
+  private final HttpLimits limits;
+  private final ServerKeys keys;
+  private final Handshakes handshakes;
+  private final SslContext context;
+
+  /** Blocks while Java loads its TLS. */
+  public TlsPort(
+      Certificates certificates, HttpLimits limits, RateLimit perIp, HttpMetrics metrics) {
+    this.limits = limits;
+    keys = new ServerKeys(certificates);
+    handshakes = new Handshakes(limits, perIp, metrics);
+    try {
+      context = new ServerContext(keys, handshakes);
+    } catch (SSLException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Adds TLS and HTTP/2 to the options of a server. */
+  public HttpServerOptions secure(HttpServerOptions server) {
+    server.setSsl(true).setUseAlpn(true).setKeyCertOptions(KeyCertOptions.wrap(keys));
+    server.setSslEngineOptions(new Engine());
+    // Handshakes has a timeout that also covers the start of HTTP/2.
+    server.setSslHandshakeTimeout(0);
+    Http2Limits.announce(server, limits);
+    return server;
+  }
+
+  /** Call this when Vert.x reports a connection. From then on the limits of HTTP apply. */
+  public void opened(HttpConnection connection) {
+    handshakes.end(Channels.of(connection));
+  }
+
+  /** Makes Vert.x use the context of this port. */
+  private final class Engine extends JdkSSLEngineOptions {
+
+    @Override
+    public Engine copy() {
+      return this;
+    }
+
+    @Override
+    public SslContextFactory sslContextFactory() {
+      return () -> context;
+    }
+  }
+}

@@ -1,0 +1,244 @@
+package dev.parley.node.peers;
+
+import static dev.parley.libp2p.autonat.AutoNat.Reachability.UNKNOWN;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.HostOptions;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.Libp2p;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.autonat.AutoNat;
+import dev.parley.libp2p.kad.Kademlia;
+import dev.parley.libp2p.kad.KademliaMode;
+import dev.parley.libp2p.mdns.Multicast;
+import dev.parley.libp2p.mdns.MulticastSockets;
+import dev.parley.libp2p.net.VertxLoop;
+import dev.parley.libp2p.peers.PeersFile;
+import dev.parley.libp2p.peers.Reach;
+import dev.parley.libp2p.peers.RememberOptions;
+import dev.parley.libp2p.peers.RememberedPeers;
+import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeFiles;
+import dev.parley.node.bus.Warning;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Finds peers: the bootstrap peers of the settings, those of the last run, those on the local
+ * network (mDNS), and those that other peers know (Kademlia). For the host's loop only.
+ */
+final class Discovery implements PeerListener {
+
+  /**
+   * How many peers a node knows.
+   *
+   * @param known peers with a known address
+   * @param connected connected peers
+   * @param dialled connected peers that this node has dialled
+   * @param bootstrapPeers bootstrap peers in the settings
+   * @param bootstrapConnected connected bootstrap peers
+   * @param tableSize peers in the routing table of Kademlia
+   * @param mode the mode in Kademlia; null if it is off
+   * @param reachability whether peers could dial this node
+   */
+  record Stats(
+      int known,
+      int connected,
+      int dialled,
+      int bootstrapPeers,
+      int bootstrapConnected,
+      int tableSize,
+      KademliaMode mode,
+      AutoNat.Reachability reachability) {}
+
+  /** The maximum time that a slow disk can delay the shutdown. */
+  private static final long MAX_WRITE_MILLIS = 5_000;
+
+  private final Host host;
+  private final Reachability reachability;
+  private final BootstrapPeers bootstrap;
+  private final IsolationWarning isolation;
+  private final Kademlia kademlia;
+  private final PeerFinder finder;
+  private RememberedPeers remembered;
+  private LocalPeers local;
+  private AutoNat autoNat;
+  private Future<Void> closed;
+
+  private Discovery(Host host, NetworkOptions options) {
+    this.host = host;
+    reachability = new Reachability(host, options);
+    kademlia =
+        options.kademlia()
+            ? Kademlia.start(host, options.kademliaOptions().withMode(reachability.mode(UNKNOWN)))
+            : null;
+    finder = kademlia == null ? null : PeerFinder.start(host, kademlia);
+    host.addListener(this);
+    bootstrap = BootstrapPeers.start(host, options.bootstrap(), options.rules());
+    isolation = IsolationWarning.watch(host, bootstrap, IsolationWarning.DELAY_MILLIS);
+  }
+
+  /** Starts the parts that need neither a disk nor a local network. */
+  static Discovery start(Host host, NetworkOptions options) {
+    Discovery discovery = new Discovery(host, options);
+    if (discovery.kademlia != null) {
+      // Dials the peers of the address book; bootstrap peers are added when they connect.
+      discovery.kademlia.bootstrap(List.of());
+    }
+    return discovery;
+  }
+
+  /**
+   * Starts everything that the options enable.
+   *
+   * @param data the directory of the file with the known peers
+   */
+  static Discovery start(Host host, NetworkOptions options, Path data, Vertx vertx) {
+    Discovery discovery =
+        start(
+            host, options, data, disk(vertx), () -> MulticastSockets.open((VertxLoop) host.loop()));
+    PrivateKey dialKey = PrivateKey.generate(KeyType.ED25519, host.loop().random());
+    Libp2p.host(vertx, HostOptions.of(dialKey)).onSuccess(discovery::dialBack);
+    return discovery;
+  }
+
+  /**
+   * Starts everything that the options enable, on any loop.
+   *
+   * @param disk runs blocking tasks in order on another thread
+   * @param lan opens the multicast socket
+   */
+  static Discovery start(
+      Host host,
+      NetworkOptions options,
+      Path data,
+      Executor disk,
+      Supplier<Future<Multicast>> lan) {
+    Discovery discovery = start(host, options);
+    if (options.mdns()) {
+      discovery.local = LocalPeers.start(host, lan.get());
+    }
+    if (options.rememberPeers()) {
+      // Without the role of the store, nothing else has created the directory.
+      disk.execute(() -> NodeFiles.requireDirectory(data));
+      PeersFile file = new PeersFile(data.resolve("peers"));
+      RememberOptions enough =
+          RememberOptions.DEFAULT.withEnoughConnections(ConnectionSummary.ENOUGH_DIALLED);
+      discovery.remembered = RememberedPeers.start(host, file, disk, enough);
+    }
+    return discovery;
+  }
+
+  private static Executor disk(Vertx vertx) {
+    return task ->
+        vertx.executeBlocking(
+            () -> {
+              task.run();
+              return null;
+            });
+  }
+
+  private void dialBack(Host dialler) {
+    if (closed != null) {
+      dialler.close();
+      return;
+    }
+    autoNat = AutoNat.start(host, dialler, this::updateMode);
+  }
+
+  @Override
+  public void connected(Connection connection) {
+    reachability.connected(connection);
+    updateMode();
+  }
+
+  private void updateMode() {
+    if (kademlia != null) {
+      kademlia.mode(reachability.mode(foundByPeers()));
+    }
+  }
+
+  private AutoNat.Reachability foundByPeers() {
+    return autoNat == null ? UNKNOWN : autoNat.reachability();
+  }
+
+  Stats stats() {
+    ConnectionSummary now = ConnectionSummary.of(host);
+    return new Stats(
+        host.addressBook().peers().size(),
+        now.connected().size(),
+        now.dialled().size(),
+        bootstrap.size(),
+        bootstrap.connectedCount(),
+        kademlia == null ? 0 : kademlia.tableSize(),
+        kademlia == null ? null : kademlia.mode(),
+        foundByPeers());
+  }
+
+  /** Whether a peer on another machine is connected that no operator has named. */
+  boolean hasUnnamedPeer() {
+    return host.connections().stream()
+        .anyMatch(
+            connection ->
+                !Reach.isLoopback(connection.remoteAddress())
+                    && !bootstrap.contains(connection.remotePeer()));
+  }
+
+  /** For a private node: the argument tells whether dials to another node of its network fail. */
+  void watchRoster(BooleanSupplier missesNode) {
+    isolation.watchRoster(missesNode);
+  }
+
+  /** Problems that an operator must solve. */
+  List<Warning> warnings() {
+    return isolation.warnings();
+  }
+
+  /** The peers that this node always dials. */
+  BootstrapPeers bootstrap() {
+    return bootstrap;
+  }
+
+  /** Stops; the future ends when the known peers are saved. The host should be closed next. */
+  Future<Void> close() {
+    if (closed == null) {
+      closed = remembered == null ? Future.succeededFuture() : saved();
+      host.removeListener(this);
+      isolation.close();
+      bootstrap.close();
+      if (local != null) {
+        local.close();
+      }
+      if (autoNat != null) {
+        autoNat.close();
+      }
+      if (kademlia != null) {
+        finder.close();
+        kademlia.close();
+      }
+    }
+    return closed;
+  }
+
+  private Future<Void> saved() {
+    Promise<Void> done = Promise.promise();
+    Loop.Timer timeout = host.loop().schedule(MAX_WRITE_MILLIS, done::tryComplete);
+    remembered
+        .close()
+        .onComplete(
+            written -> {
+              timeout.cancel();
+              done.tryComplete();
+            });
+    return done.future();
+  }
+}

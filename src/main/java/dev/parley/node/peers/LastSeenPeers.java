@@ -1,0 +1,52 @@
+package dev.parley.node.peers;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PeerListener;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.replication.intake.PeerBytes;
+import dev.parley.node.replication.intake.RecordVerifier;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Remembers when peers were last connected. For the host's loop only. */
+final class LastSeenPeers implements PeerListener {
+
+  /** With more peers, the one that has been away for longest is forgotten. */
+  private static final int MAX_PEERS = 1_024;
+
+  private static final PeerBytes.Total NOTHING = new PeerBytes.Total(0, 0);
+
+  private final Host host;
+  private final RecordVerifier verifier;
+  private final Map<PeerId, Long> leftAt = new BoundedMap<>(MAX_PEERS);
+
+  LastSeenPeers(Host host, RecordVerifier verifier) {
+    this.host = host;
+    this.verifier = verifier;
+    host.addListener(this);
+  }
+
+  @Override
+  public void disconnected(PeerId peer) {
+    leftAt.put(peer, verifier.nowMs());
+  }
+
+  List<NetworkState.Contact> list() {
+    Map<PeerId, Long> seen = new LinkedHashMap<>(leftAt);
+    host.connections().forEach(connection -> seen.put(connection.remotePeer(), verifier.nowMs()));
+    Map<String, PeerBytes.Total> totals = verifier.peerBytes().lastDay();
+    List<NetworkState.Contact> contacts = new ArrayList<>();
+    seen.forEach(
+        (peer, time) -> {
+          PeerBytes.Total total = totals.getOrDefault(peer.toString(), NOTHING);
+          contacts.add(
+              new NetworkState.Contact(
+                  peer.toString(), time, total.bytes(), total.strangerBytes()));
+        });
+    return contacts;
+  }
+}

@@ -1,0 +1,327 @@
+package dev.parley.node.peers;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.crypto.Signatures;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.HostOptions;
+import dev.parley.libp2p.Libp2p;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.net.VertxLoop;
+import dev.parley.libp2p.net.WebSocketListener;
+import dev.parley.libp2p.pubsub.GossipOptions;
+import dev.parley.node.NetworkOptions;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.RosterWatch;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.confirm.ConfirmRequest;
+import dev.parley.node.bus.network.NetworkQuery;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.http.pool.Pool;
+import dev.parley.node.network.NodeMembership;
+import dev.parley.node.pool.PoolLink;
+import dev.parley.node.replication.confirm.ConfirmServer;
+import dev.parley.node.replication.confirm.Confirmer;
+import dev.parley.node.replication.gossip.GossipVerticle;
+import dev.parley.node.replication.intake.BusStore;
+import dev.parley.node.replication.intake.NodeWorkerPool;
+import dev.parley.node.replication.intake.PeerByteLimit;
+import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.roster.PrivatePeers;
+import dev.parley.node.replication.roster.RosterOptions;
+import dev.parley.node.replication.roster.RosterStore;
+import dev.parley.node.replication.sync.SiblingPositions;
+import dev.parley.node.replication.sync.SyncOptions;
+import dev.parley.node.replication.sync.SyncVerticle;
+import dev.parley.node.replication.transfer.BusFiles;
+import dev.parley.node.replication.transfer.FileTransfer;
+import dev.parley.node.replication.transfer.TransferVerticle;
+import dev.parley.protocol.Access;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link
+ * SyncVerticle} exchange records with them, and {@link TransferVerticle} files, on the event loop
+ * of the host.
+ */
+public final class P2pVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(P2pVerticle.class);
+
+  private final ParleyOptions options;
+  private final PrivateKey key;
+  private final Addresses addresses;
+  private final NodeMembership membership;
+  private final Future<URI> url;
+  private final WebSocketAccess webSocket;
+  private volatile WebSocketPeers webSocketPeers;
+  private NodeWorkerPool workers;
+  private OperatorPeers operatorPeers;
+  private Host host;
+  private Peers peers;
+  private FileTransfer transfer;
+  private Confirmer confirmer;
+
+  /** Null without a secret of a pool. */
+  private volatile PoolLink pool;
+
+  /** Both are null unless the node is private. */
+  private PrivatePeers privatePeers;
+
+  private RosterWatch roster;
+  private Discovery discovery;
+  private PeerCommands commands;
+
+  /** The addresses at which peers reach this node, with its peer id; read by other threads. */
+  private volatile List<Multiaddr> reachable = List.of();
+
+  /**
+   * @param url where people reach the node, known once its HTTP server listens; the result is null
+   *     if this process cannot tell
+   */
+  public P2pVerticle(
+      ParleyOptions options,
+      PrivateKey key,
+      Addresses addresses,
+      NodeMembership membership,
+      Future<URI> url) {
+    this.membership = membership;
+    this.url = url;
+    this.options = options;
+    this.key = key;
+    this.addresses = addresses;
+    this.webSocket = WebSocketAccess.of(options, membership.access());
+  }
+
+  @Override
+  public Future<?> start() {
+    workers =
+        new NodeWorkerPool(
+            vertx,
+            "parley-verify-" + context.deploymentID(),
+            Runtime.getRuntime().availableProcessors());
+    return vertx
+        .executeBlocking(this::readFiles)
+        .compose(read -> Libp2p.host(vertx, hostOptions(), this::prepare))
+        .compose(this::started)
+        .onFailure(failure -> workers.close());
+  }
+
+  private Void readFiles() {
+    operatorPeers = OperatorPeers.load(PeerCommands.file(options));
+    return null;
+  }
+
+  private HostOptions hostOptions() {
+    return options
+        .network()
+        .host(key, "parley/" + Parley.version())
+        .withRules(PeerCommands.rules(options, operatorPeers));
+  }
+
+  private void prepare(Host starting) {
+    acceptWebSockets(starting);
+    starting.addListener(
+        new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
+    BusStore store = new BusStore(vertx, addresses, options.clock(), membership.isPrivate());
+    RecordVerifier verifier =
+        new RecordVerifier(store, new Signatures(Secp256k1.load()), workers, byteLimit(starting));
+    peers =
+        Peers.prepare(
+            starting,
+            verifier,
+            GossipOptions.ANONYMOUS.withScores(
+                options.network().scoring(GossipOptions.ANONYMOUS.scores())),
+            SyncOptions.DEFAULT.withTickMillis(options.network().syncInterval().toMillis()));
+    BusFiles files = new BusFiles(vertx, addresses);
+    transfer = new FileTransfer(starting, files, byteLimit(starting), peers.sync()::isCatchingUp);
+    if (options.http().pool().isOn()) {
+      transfer.askAllPeers();
+    }
+    if (options.http().pool().secret() != null) {
+      pool = new PoolLink(vertx, starting, options.http().pool());
+      url.onComplete(listening -> starting.loop().execute(pool::start));
+    }
+    if (membership.isPrivate()) {
+      privatePeers =
+          new PrivatePeers(
+              starting, rosterOptions(), RosterStore.onBus(vertx, addresses), verifier);
+      peers.sync().beforeEachSession(privatePeers::compareRoster);
+    }
+    Predicate<PeerId> isSibling = membership.isPrivate() ? privatePeers::isNode : listedSiblings();
+    confirmer = new Confirmer(starting, isSibling);
+    new ConfirmServer(starting, isSibling, verifier, store::commit).start();
+    peers.sync().confirm(new SiblingPositions(starting, isSibling, vertx.eventBus(), addresses));
+  }
+
+  private Predicate<PeerId> listedSiblings() {
+    return options.http().otherNodes().stream()
+            .map(node -> PeerId.parse(node.id().toString()))
+            .collect(Collectors.toSet())
+        ::contains;
+  }
+
+  private PeerByteLimit byteLimit(Host starting) {
+    return membership.access() == Access.OPEN
+        ? options.network().byteLimit(starting)
+        : PeerByteLimit.none();
+  }
+
+  private void acceptWebSockets(Host starting) {
+    VertxLoop loop = (VertxLoop) starting.loop();
+    Multiaddr address = webSocket.address(options);
+    WebSocketListener listener =
+        starting.listen(
+            accepted -> new WebSocketListener(loop, options.network().limits(), address, accepted));
+    webSocketPeers = new WebSocketPeers(starting, listener, webSocket);
+  }
+
+  public WebSocketPeers webSocketPeers() {
+    return webSocketPeers;
+  }
+
+  public Pool pool() {
+    return pool == null ? Pool.NONE : pool;
+  }
+
+  /** Completes when the node has caught up enough to serve behind a load balancer. */
+  public Future<Void> caughtUp() {
+    Promise<Void> done = Promise.promise();
+    host.loop()
+        .execute(
+            () -> {
+              if (privatePeers != null && privatePeers.isOnlyNode()) {
+                done.complete();
+              } else {
+                peers.sync().firstSync().onComplete(done);
+              }
+            });
+    return done.future();
+  }
+
+  private RosterOptions rosterOptions() {
+    NetworkOptions network = options.network();
+    return new RosterOptions(
+        membership.network(),
+        membership.introducers(),
+        options.membership().nodeName(),
+        url,
+        !network.announce().isEmpty(),
+        network.shareLocalAddresses());
+  }
+
+  private Future<Void> followRoster() {
+    if (privatePeers == null) {
+      return Future.succeededFuture();
+    }
+    roster = new RosterWatch(vertx, addresses, privatePeers::rosterChanged);
+    return privatePeers.start();
+  }
+
+  private Future<?> started(Host listening) {
+    host = listening;
+    reachable = peers.reachable();
+    ListenNotice.of(options.network(), membership.access(), webSocket).writeTo(LOG);
+    return Future.all(
+            followRoster(),
+            vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
+            vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())),
+            vertx.deployVerticle(new TransferVerticle(transfer, host.loop(), addresses)))
+        .compose(deployed -> answerQueries());
+  }
+
+  private Future<?> answerQueries() {
+    discovery = Discovery.start(host, options.network(), options.data(), vertx);
+    if (privatePeers != null) {
+      discovery.watchRoster(privatePeers::missesNode);
+    }
+    commands =
+        new PeerCommands(vertx, host, peers.sync(), discovery.bootstrap(), options, operatorPeers);
+    return Future.all(
+        vertx
+            .eventBus()
+            .<NetworkQuery>consumer(addresses.network())
+            .handler(query -> query.reply(peers.state(known(), transfer.state())))
+            .completion(),
+        vertx
+            .eventBus()
+            .<ConfirmRequest>consumer(addresses.confirm())
+            .handler(request -> confirmer.confirm(request.body()).onSuccess(request::reply))
+            .completion(),
+        vertx
+            .eventBus()
+            .<PeerCommand>consumer(addresses.peers())
+            .handler(commands::answer)
+            .completion());
+  }
+
+  private NetworkState.Discovery known() {
+    Discovery.Stats stats = discovery.stats();
+    String mode = stats.mode() == null ? "off" : stats.mode().name().toLowerCase(Locale.ROOT);
+    String reachable = stats.reachability().name().toLowerCase(Locale.ROOT);
+    return new NetworkState.Discovery(
+        stats.known(),
+        stats.tableSize(),
+        mode,
+        reachable,
+        isOpenToStrangers(),
+        warnings(),
+        discovery.bootstrap().states(),
+        commands.blocked());
+  }
+
+  /** Health says that a node is removed; that it has no peers then needs no warning. */
+  private List<Warning> warnings() {
+    if (privatePeers != null && privatePeers.isRemoved()) {
+      return List.of();
+    }
+    return Stream.of(discovery.warnings(), peers.sync().warnings(), transfer.warnings())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The settings don't show everything: remembered and added peers lead to strangers too. */
+  private boolean isOpenToStrangers() {
+    if (membership.isPrivate()) {
+      return false;
+    }
+    NetworkOptions network = options.network();
+    if (membership.access() != Access.OPEN) {
+      return false;
+    }
+    return network.isOpenToStrangers()
+        || network.rules().allowedPeers().isEmpty()
+            && (webSocket == WebSocketAccess.EXPOSED || discovery.hasUnnamedPeer());
+  }
+
+  public List<Multiaddr> reachable() {
+    return reachable;
+  }
+
+  /** Vert.x has already stopped the child verticles. */
+  @Override
+  public Future<?> stop() {
+    if (privatePeers != null) {
+      roster.close();
+      privatePeers.close();
+    }
+    if (pool != null) {
+      pool.close();
+    }
+    return discovery.close().eventually(host::close).onComplete(closed -> workers.close());
+  }
+}

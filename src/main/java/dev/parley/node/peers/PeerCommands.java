@@ -1,0 +1,240 @@
+package dev.parley.node.peers;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.ConnectionRules;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.FailureText;
+import dev.parley.node.NetworkOptions;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.bus.network.PeerDifferences;
+import dev.parley.node.replication.sync.Sync;
+import dev.parley.protocol.Access;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the peer commands of operators: add, remove, block, compare. For the host's loop only. */
+final class PeerCommands {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerCommands.class);
+
+  private static final String ITSELF = "this is the address of this node itself";
+
+  private final Vertx vertx;
+  private final Host host;
+  private final Sync sync;
+  private final BootstrapPeers bootstrap;
+  private final ParleyOptions options;
+  private final Path file;
+  private OperatorPeers peers;
+  private boolean saving;
+  private boolean comparing;
+
+  PeerCommands(
+      Vertx vertx,
+      Host host,
+      Sync sync,
+      BootstrapPeers bootstrap,
+      ParleyOptions options,
+      OperatorPeers peers) {
+    this.vertx = vertx;
+    this.host = host;
+    this.sync = sync;
+    this.bootstrap = bootstrap;
+    this.options = options;
+    this.file = file(options);
+    this.peers = peers;
+    peers.bootstrap().stream()
+        .filter(address -> !address.peer().equals(host.peerId()))
+        .forEach(address -> bootstrap.add(address, false));
+  }
+
+  /** The file of the operators' peers. */
+  static Path file(ParleyOptions options) {
+    return options.data().resolve("peers.operator");
+  }
+
+  /** The rules of the settings and of the operators. */
+  static ConnectionRules rules(ParleyOptions options, OperatorPeers peers) {
+    ConnectionRules rules = options.network().rules();
+    return rules.withDeniedPeers(
+        Stream.concat(rules.deniedPeers().stream(), peers.blocked().stream()).distinct().toList());
+  }
+
+  /** The peers that this node never talks to. */
+  List<NetworkState.Blocked> blocked() {
+    List<PeerId> fixed = options.network().rules().deniedPeers();
+    return rules(options, peers).deniedPeers().stream()
+        .map(peer -> new NetworkState.Blocked(peer.toString(), fixed.contains(peer)))
+        .toList();
+  }
+
+  void answer(Message<PeerCommand> message) {
+    Future<?> done;
+    try {
+      done = run(message.body());
+    } catch (Malformed e) {
+      done = refused(Refused.INVALID, e.getMessage());
+    }
+    done.onComplete(
+        message::reply,
+        failure -> {
+          if (failure instanceof ReplyException refused) {
+            message.fail(refused.failureCode(), refused.getMessage());
+          } else {
+            message.fail(Refused.PEER_FAILED.ordinal(), FailureText.of(failure));
+          }
+        });
+  }
+
+  private Future<?> run(PeerCommand command) {
+    if (command instanceof PeerCommand.AddBootstrap add) {
+      return add(NetworkOptions.bootstrapPeer(Multiaddr.parseOrUrl(add.address())));
+    } else if (command instanceof PeerCommand.RemoveBootstrap remove) {
+      return remove(PeerId.parse(remove.peer()));
+    } else if (command instanceof PeerCommand.Block block) {
+      return block(PeerId.parse(block.peer()));
+    } else if (command instanceof PeerCommand.Unblock unblock) {
+      return unblock(PeerId.parse(unblock.peer()));
+    }
+    return compare(PeerId.parse(((PeerCommand.Compare) command).peer()));
+  }
+
+  private Future<String> add(Multiaddr address) {
+    PeerId peer = address.peer();
+    if (host.peerId().equals(peer)) {
+      return refused(Refused.INVALID, ITSELF);
+    }
+    if (peer != null && !rules(options, peers).allows(peer)) {
+      return refused(Refused.INVALID, "the peer is blocked: unblock it first");
+    }
+    if (options.membership().access() == Access.LOCAL && !Reach.isLoopback(address)) {
+      return refused(
+          Refused.INVALID,
+          "this node is local, so it dials no other machine: start it with --join or --open");
+    }
+    if (Reach.of(address.withoutPeer()) != Reach.ANYWHERE && !isNearby()) {
+      return refused(
+          Refused.INVALID,
+          "the address is inside of the node's own network: name it in p2p.bootstrap of the"
+              + " settings");
+    }
+    if (peers.bootstrap().size() == NetworkOptions.MAX_ADDRESSES) {
+      return refused(Refused.BUSY, "there are too many bootstrap peers: remove one first");
+    }
+    if (peer == null) {
+      return host.connect(address)
+          .recover(this::notReached)
+          .compose(connection -> add(address.withPeer(connection.remotePeer())));
+    }
+    return save(peers.with(address), peer, () -> bootstrap.add(address, false));
+  }
+
+  /** A name may lead into the node's own network, where the details would allow a port scan. */
+  private <T> Future<T> notReached(Throwable failure) {
+    if (host.peerId().equals(BootstrapPeers.answered(failure))) {
+      return refused(Refused.INVALID, ITSELF);
+    }
+    LOG.info("cannot add a bootstrap peer: {}", FailureText.of(failure));
+    return refused(
+        Refused.INVALID,
+        isNearby() ? FailureText.of(failure) : "no node was reached at this URL; the log says why");
+  }
+
+  /**
+   * Whether an operator may add addresses of private networks. True if the API serves only this
+   * machine, or if the settings already connect the node to such a network.
+   */
+  private boolean isNearby() {
+    NetworkOptions network = options.network();
+    return options.http().isLocal()
+        || network.shareLocalAddresses()
+        || network.bootstrap().stream()
+            .anyMatch(address -> Reach.of(address.withoutPeer()) != Reach.ANYWHERE);
+  }
+
+  private Future<String> remove(PeerId peer) {
+    if (bootstrap.isFixed(peer)) {
+      return refused(Refused.IN_SETTINGS, "the peer is named in p2p.bootstrap of the settings");
+    }
+    return save(peers.without(peer), peer, () -> bootstrap.remove(peer));
+  }
+
+  private Future<String> block(PeerId peer) {
+    if (peer.equals(host.peerId())) {
+      return refused(Refused.INVALID, "this is this node itself");
+    }
+    if (peers.blocked().size() == OperatorPeers.MAX_BLOCKED) {
+      return refused(Refused.BUSY, "too many peers are blocked: name them in p2p.deny_peers");
+    }
+    return save(peers.withBlocked(peer), peer, () -> host.rules(rules(options, peers)));
+  }
+
+  private Future<String> unblock(PeerId peer) {
+    if (options.network().rules().deniedPeers().contains(peer)) {
+      return refused(Refused.IN_SETTINGS, "the peer is named in p2p.deny_peers of the settings");
+    }
+    return save(peers.withoutBlocked(peer), peer, () -> host.rules(rules(options, peers)));
+  }
+
+  /** Saves a change before applying it, so that a confirmed change survives a restart. */
+  private Future<String> save(OperatorPeers next, PeerId peer, Runnable apply) {
+    if (next.equals(peers)) {
+      return Future.succeededFuture(peer.toString());
+    }
+    if (saving) {
+      return refused(Refused.BUSY, "another change is being saved: try again");
+    }
+    saving = true;
+    return vertx
+        .executeBlocking(
+            () -> {
+              next.save(file);
+              return peer.toString();
+            })
+        .onComplete(done -> saving = false)
+        .onSuccess(
+            saved -> {
+              peers = next;
+              apply.run();
+            })
+        .recover(
+            failure ->
+                refused(
+                    Refused.UNAVAILABLE, "cannot write " + file + ": " + FailureText.of(failure)));
+  }
+
+  private Future<PeerDifferences> compare(PeerId peer) {
+    if (host.connection(peer) == null) {
+      return refused(Refused.UNKNOWN, "this peer is not connected");
+    }
+    return alone(() -> sync.differences(peer));
+  }
+
+  private <T> Future<T> alone(Supplier<Future<T>> comparison) {
+    if (comparing) {
+      return refused(Refused.BUSY, "another comparison is running: try again when it is done");
+    }
+    comparing = true;
+    return comparison.get().onComplete(done -> comparing = false);
+  }
+
+  private static <T> Future<T> refused(Refused why, String detail) {
+    return Future.failedFuture(
+        new ReplyException(ReplyFailure.RECIPIENT_FAILURE, why.ordinal(), detail));
+  }
+}

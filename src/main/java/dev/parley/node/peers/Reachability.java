@@ -1,0 +1,82 @@
+package dev.parley.node.peers;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.autonat.AutoNat;
+import dev.parley.libp2p.kad.KademliaMode;
+import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.NetworkOptions;
+import java.util.List;
+
+/**
+ * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
+ * name an address or a URL, its network is private, a peer has connected from outside, or peers
+ * have dialled it on request (AutoNAT). Until AutoNAT has a result, a public address of the machine
+ * is enough.
+ */
+final class Reachability {
+
+  private final Host host;
+  private final NetworkOptions options;
+  private boolean hasPublicAddress;
+  private boolean wasReached;
+
+  Reachability(Host host, NetworkOptions options) {
+    this.host = host;
+    this.options = options;
+    // Before the first connection, these are only addresses of the machine itself.
+    hasPublicAddress =
+        host.connections().isEmpty() && host.addresses().stream().anyMatch(this::isPublic);
+    host.connections().forEach(this::connected);
+  }
+
+  /** Learns from a new connection. */
+  void connected(Connection connection) {
+    wasReached |= !connection.isInitiator() && isPublic(connection.remoteAddress());
+    hasPublicAddress |= isOwnAndPublic(connection.localAddress());
+  }
+
+  /** An outbound connection may use an address on which the node does not listen. */
+  private boolean isOwnAndPublic(Multiaddr local) {
+    return isPublic(local)
+        && host.addresses().stream().anyMatch(own -> local.host().equals(own.host()));
+  }
+
+  /** Chooses the mode, given the result of AutoNAT. */
+  KademliaMode mode(AutoNat.Reachability found) {
+    boolean announces =
+        !options.announce().isEmpty() || host.addresses().stream().anyMatch(Multiaddr::isWebSocket);
+    boolean listens = !options.listen().isEmpty() || announces;
+    if (isOnLoopbackWithRemotePeers()) {
+      return KademliaMode.CLIENT;
+    }
+    boolean isReachable =
+        switch (found) {
+          case REACHABLE -> true;
+          case UNREACHABLE -> wasReached;
+          case UNKNOWN -> wasReached || hasPublicAddress;
+        };
+    boolean serves = announces || isReachable || isInPrivateNetwork();
+    return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
+  }
+
+  /** Peers on other machines cannot dial a node that has only loopback addresses. */
+  private boolean isOnLoopbackWithRemotePeers() {
+    return !options.bootstrap().stream().allMatch(Reach::isLoopback)
+        && host.addresses().stream().allMatch(Reach::isLoopback);
+  }
+
+  /** Also true for the first node of a network, which has no bootstrap peers. */
+  private boolean isInPrivateNetwork() {
+    List<Multiaddr> others =
+        options.bootstrap().stream()
+            .filter(address -> !host.peerId().equals(address.peer()))
+            .toList();
+    return others.isEmpty() || others.stream().anyMatch(address -> !isPublic(address));
+  }
+
+  private boolean isPublic(Multiaddr address) {
+    return Reach.of(address.withoutPeer()) == Reach.ANYWHERE;
+  }
+}

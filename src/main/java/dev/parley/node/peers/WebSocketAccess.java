@@ -1,0 +1,86 @@
+package dev.parley.node.peers;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.InvalidSetting;
+import dev.parley.node.NetworkOptions;
+import dev.parley.node.NetworkOptions.WebSocketMode;
+import dev.parley.node.NodeRole;
+import dev.parley.node.Outside;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.http.tls.HttpsOptions;
+import dev.parley.protocol.Access;
+import java.net.URI;
+
+/** Which peers may connect through the HTTP port, by a WebSocket. */
+enum WebSocketAccess {
+  /** Nobody: the setting says so, or the process serves no HTTP. */
+  OFF,
+
+  /**
+   * Nobody. A peer can copy more than a user can read, so an open node accepts no strangers as
+   * peers on its HTTP port until its operator asks for that.
+   */
+  WITHHELD,
+
+  /** Programs on this machine, without a proxy: the same as a peer port on loopback. */
+  THIS_MACHINE,
+
+  /** Whoever reaches the port, which by the settings only this machine can. */
+  LOOPBACK,
+
+  /** Whoever reaches the port, which other machines can. */
+  EXPOSED;
+
+  static WebSocketAccess of(ParleyOptions options, Access access) {
+    NetworkOptions network = options.network();
+    if (network.webSocket() == WebSocketMode.OFF || !options.roles().contains(NodeRole.HTTP)) {
+      return OFF;
+    }
+    if (access == Access.LOCAL) {
+      return THIS_MACHINE;
+    }
+    boolean isExposed = Outside.byHttpPort(options) != null;
+    boolean isWanted =
+        access == Access.PRIVATE
+            || network.webSocket() == WebSocketMode.ON
+            || options.http().https().isOn()
+            || !network.rules().allowedPeers().isEmpty();
+    if (isWanted) {
+      return isExposed ? EXPOSED : LOOPBACK;
+    }
+    return isExposed ? WITHHELD : THIS_MACHINE;
+  }
+
+  /**
+   * Returns what a refused peer is told; null if the peer may connect.
+   *
+   * @param isDirect whether the peer is on this machine, and no proxy is in between
+   */
+  String refusal(boolean isDirect) {
+    if (this == OFF) {
+      return "the node's operator has set p2p.websocket to \"off\"";
+    }
+    return this == WITHHELD || this == THIS_MACHINE && !isDirect
+        ? "the node's operator must first list the peers in p2p.allow_peers, or set p2p.websocket"
+            + " to \"on\""
+        : null;
+  }
+
+  /** The address to announce; null if no peer is accepted, or the settings name no URL. */
+  Multiaddr address(ParleyOptions options) {
+    URI url = options.membership().url();
+    HttpsOptions https = options.http().https();
+    if (url == null && https.isOn() && https.port() != 0) {
+      url = https.url(https.port());
+    }
+    if (url == null || this == OFF || this == WITHHELD) {
+      return null;
+    }
+    try {
+      return Multiaddr.ofUrl(url);
+    } catch (Malformed e) {
+      throw new InvalidSetting("http.url cannot be used by peers: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.parley.node.replication.confirm;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The wire format: a request is a row of records, and its answer has one byte for each. */
+final class ConfirmProtocol {
+
+  static final String ID = "/parley/confirm/1.0.0";
+
+  static final int MAX_RECORDS = 256;
+
+  /** The longest record fits in. */
+  static final int MAX_REQUEST_BYTES = 256 << 10;
+
+  /** The requests of one stream that may wait for their answers. */
+  static final int MAX_IN_FLIGHT = 16;
+
+  /** The answer for a record that is not stored. */
+  static final byte REFUSED = 0;
+
+  static final byte CONFIRMED = 1;
+
+  /** The answer for a record that has no effect yet, because ops of its group are missing. */
+  static final byte LACKS_OPS = 2;
+
+  /** The domain and the length. */
+  private static final int HEAD_BYTES = 5;
+
+  private ConfirmProtocol() {}
+
+  /** A record as a part of a request. */
+  static byte[] encode(SignedRecord record) {
+    byte[] encoded = RecordCodec.encode(record);
+    return ByteBuffer.allocate(HEAD_BYTES + encoded.length)
+        .put((byte) record.domain().ordinal())
+        .putInt(encoded.length)
+        .put(encoded)
+        .array();
+  }
+
+  /** The records of a request, with null for each of a domain that this version lacks. */
+  static List<SignedRecord> decode(byte[] request) {
+    ByteBuffer in = ByteBuffer.wrap(request);
+    List<SignedRecord> records = new ArrayList<>();
+    while (in.hasRemaining()) {
+      if (records.size() == MAX_RECORDS || in.remaining() < HEAD_BYTES) {
+        throw new Malformed("a request has too many records, or is cut short");
+      }
+      int domain = Byte.toUnsignedInt(in.get());
+      int length = in.getInt();
+      if (length < 0 || length > in.remaining()) {
+        throw new Malformed("a record is longer than its request");
+      }
+      byte[] encoded = new byte[length];
+      in.get(encoded);
+      records.add(Domain.isKnown(domain) ? RecordCodec.decode(Domain.of(domain), encoded) : null);
+    }
+    return records;
+  }
+}

@@ -1,0 +1,119 @@
+package dev.parley.node.replication.confirm;
+
+import dev.parley.libp2p.FramedStream;
+import dev.parley.libp2p.FramedStream.Prefix;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.MessageBudget;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.RequestOptions;
+import dev.parley.libp2p.Requests;
+import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.StreamLimits;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.intake.RecordVerifier.Verdict;
+import dev.parley.node.replication.intake.RecordVerifier.Verified;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Stores the records that siblings send, and confirms them. For the loop of the host only. */
+public final class ConfirmServer {
+
+  /** A sibling uses one stream. The second is for the moment in which it replaces that. */
+  private static final StreamLimits STREAMS = new StreamLimits(2, 2);
+
+  /** The timeout is longer than a sibling keeps an idle stream, so that it closes it first. */
+  private static final RequestOptions REQUESTS =
+      new RequestOptions(
+          Prefix.INT32, ConfirmProtocol.MAX_REQUEST_BYTES, 60_000, ConfirmProtocol.MAX_IN_FLIGHT);
+
+  /** The memory for the requests of all siblings. */
+  private static final long MAX_HELD_BYTES = 16 << 20;
+
+  private final Host host;
+  private final Predicate<PeerId> isSibling;
+  private final RecordVerifier verifier;
+  private final Function<List<SignedRecord>, Future<List<Outcome>>> writer;
+  private final MessageBudget budget = new MessageBudget(MAX_HELD_BYTES);
+
+  /**
+   * @param writer submits records as a sibling's, and answers when they are durable
+   */
+  public ConfirmServer(
+      Host host,
+      Predicate<PeerId> isSibling,
+      RecordVerifier verifier,
+      Function<List<SignedRecord>, Future<List<Outcome>>> writer) {
+    this.host = host;
+    this.isSibling = isSibling;
+    this.verifier = verifier;
+    this.writer = writer;
+  }
+
+  /** Must be called before the host listens. */
+  public void start() {
+    host.handle(ConfirmProtocol.ID, STREAMS, this::serve);
+  }
+
+  private void serve(Stream stream) {
+    PeerId peer = stream.connection().remotePeer();
+    if (isSibling.test(peer)) {
+      Requests.answer(stream, host.loop(), REQUESTS, budget, request -> answer(peer, request));
+    } else {
+      stream.reset();
+    }
+  }
+
+  /** A failure resets the stream, which refuses all its records. */
+  private Future<Buffer> answer(PeerId peer, Buffer request) {
+    byte[] bytes = FramedStream.bytes(request);
+    return verifier
+        .workers()
+        .run(() -> ConfirmProtocol.decode(bytes).stream().map(this::verify).toList())
+        .compose(records -> store(records, peer.toString(), bytes.length))
+        .map(FramedStream::wrap);
+  }
+
+  private Verified verify(SignedRecord record) {
+    return record == null
+        ? new Verified(null, Verdict.UNTIMELY, false)
+        : verifier.verifyAheadOfGossip(record);
+  }
+
+  private Future<byte[]> store(List<Verified> records, String peer, int bytes) {
+    byte[] allRefused = new byte[records.size()];
+    if (verifier.debtMillis(peer) > 0) {
+      return Future.succeededFuture(allRefused);
+    }
+    return verifier
+        .store(records, peer, bytes, writer)
+        .map(outcomes -> answers(records, outcomes))
+        .otherwise(allRefused);
+  }
+
+  /** Only the valid records have an outcome. */
+  private static byte[] answers(List<Verified> records, List<Outcome> outcomes) {
+    byte[] answers = new byte[records.size()];
+    Iterator<Outcome> outcome = outcomes.iterator();
+    for (int i = 0; i < answers.length; i++) {
+      boolean isValid = records.get(i).verdict() == Verdict.VALID;
+      answers[i] = isValid ? answer(outcome.next()) : ConfirmProtocol.REFUSED;
+    }
+    return answers;
+  }
+
+  private static byte answer(Outcome outcome) {
+    if (outcome.refusal() == null) {
+      return ConfirmProtocol.CONFIRMED;
+    }
+    return outcome.refusal() == Refusal.STALE_PREV
+        ? ConfirmProtocol.LACKS_OPS
+        : ConfirmProtocol.REFUSED;
+  }
+}

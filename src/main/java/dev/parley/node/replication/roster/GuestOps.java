@@ -1,0 +1,182 @@
+package dev.parley.node.replication.roster;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The ops that one guest has shown. It stores only those of the roster's present admins, with their
+ * past, so a stranger can add nothing of its own. The others wait in memory for such an op.
+ */
+final class GuestOps {
+
+  /** Ops that wait; with more, the oldest is dropped. An honest node needs a few dozen. */
+  private static final int MAX_WAITING = 1_024;
+
+  private final Hash network;
+  private final Address guest;
+  private final RosterStore store;
+  private final RecordVerifier verifier;
+
+  /** In the order in which they were shown. */
+  private final Map<Hash, MemberOp> waiting = new LinkedHashMap<>();
+
+  /**
+   * @param guest null if its key cannot be a node's
+   */
+  GuestOps(Hash network, Address guest, RosterStore store, RecordVerifier verifier) {
+    this.network = network;
+    this.guest = guest;
+    this.store = store;
+    this.verifier = verifier;
+  }
+
+  /** Returns whether any op was new. Fails for a forged op, or one of another group. */
+  Future<Boolean> take(List<byte[]> encoded) {
+    return verifier
+        .workers()
+        .run(() -> encoded.stream().map(this::decode).toList())
+        .compose(this::add);
+  }
+
+  private MemberOp decode(byte[] encoded) {
+    MemberOp op = (MemberOp) RecordCodec.decode(Domain.MEMBERS, encoded);
+    if (!op.chat().equals(network)) {
+      throw new Malformed("ops", "must belong to the roster");
+    }
+    return op;
+  }
+
+  private Future<Boolean> add(List<MemberOp> ops) {
+    ops.forEach(op -> waiting.put(op.key(), op));
+    while (waiting.size() > MAX_WAITING) {
+      waiting.remove(waiting.keySet().iterator().next());
+    }
+    return store
+        .ops(new RosterQuery.InTrunk(ops.stream().map(MemberOp::key).toList()))
+        .compose(
+            known -> {
+              known.forEach(waiting::remove);
+              return storeAllowed(false);
+            });
+  }
+
+  /** Repeats while ops are stored, since they may make further admins. */
+  private Future<Boolean> storeAllowed(boolean anyNew) {
+    return ofAdmins()
+        .compose(ops -> ops.isEmpty() ? ownJoin() : Future.succeededFuture(ops))
+        .compose(this::storeWithPast)
+        .compose(isNew -> isNew ? storeAllowed(true) : Future.succeededFuture(anyNew));
+  }
+
+  /** A create needs no admin: the network id derives from its author. */
+  private Future<List<MemberOp>> ofAdmins() {
+    List<Address> authors = waiting.values().stream().map(MemberOp::author).distinct().toList();
+    return store
+        .standings(authors)
+        .map(
+            standings -> {
+              Set<Address> admins = new HashSet<>();
+              IntStream.range(0, authors.size())
+                  .filter(i -> standings.get(i) == Standing.ADMIN)
+                  .forEach(i -> admins.add(authors.get(i)));
+              return waiting.values().stream()
+                  .filter(op -> op.type() == OpType.CREATE || admins.contains(op.author()))
+                  .toList();
+            });
+  }
+
+  /**
+   * The op by which the guest itself has joined as a node, if its link is live here. No admin's op
+   * is after it until the link is revoked.
+   */
+  private Future<List<MemberOp>> ownJoin() {
+    MemberOp join = waiting.values().stream().filter(this::addsGuest).findFirst().orElse(null);
+    if (join == null) {
+      return Future.succeededFuture(List.of());
+    }
+    return store
+        .<Invitation.Offer>query(new Query.InvitationOf(join.author(), null))
+        .compose(
+            offer ->
+                store
+                    .standings(List.of(guest))
+                    .map(found -> found.get(0) == Standing.STRANGER && permits(offer, join)))
+        .map(allowed -> allowed ? List.of(join) : List.of());
+  }
+
+  private boolean addsGuest(MemberOp op) {
+    return op.type() == OpType.ADD && op.role() == Role.NODE && op.target().equals(guest);
+  }
+
+  private static boolean permits(Invitation.Offer offer, MemberOp join) {
+    Invitation link = offer.network() == null ? null : offer.network().invitation();
+    return link != null
+        && link.forNodes()
+        && link.state() == Invitation.State.LIVE
+        && join.prev().equals(List.of(link.op()));
+  }
+
+  private Future<Boolean> storeWithPast(List<MemberOp> allowed) {
+    if (allowed.isEmpty()) {
+      return Future.succeededFuture(false);
+    }
+    Map<Hash, MemberOp> chosen = withPast(allowed);
+    List<Hash> order = waiting.keySet().stream().filter(chosen::containsKey).toList();
+    order.forEach(waiting::remove);
+    return verifier
+        .workers()
+        .run(() -> verify(chosen.values()))
+        .compose(verified -> verifier.store(order.stream().map(verified::get).toList()))
+        .map(outcomes -> outcomes.stream().anyMatch(one -> one.status() == Outcome.Status.STORED));
+  }
+
+  /** The given ops come first. */
+  private Map<Hash, MemberOp> withPast(List<MemberOp> ops) {
+    Map<Hash, MemberOp> found = new LinkedHashMap<>();
+    Deque<MemberOp> next = new ArrayDeque<>(ops);
+    while (!next.isEmpty()) {
+      MemberOp op = next.remove();
+      if (found.putIfAbsent(op.key(), op) == null) {
+        op.prev().stream().map(waiting::get).filter(Objects::nonNull).forEach(next::add);
+      }
+    }
+    return found;
+  }
+
+  /** Stops at the first bad op, so a forger gets one signature checked. */
+  private Map<Hash, RecordVerifier.Verified> verify(Collection<MemberOp> ops) {
+    Map<Hash, RecordVerifier.Verified> verified = new HashMap<>();
+    for (MemberOp op : ops) {
+      RecordVerifier.Verified one = verifier.verify(List.of(op)).get(0);
+      if (one.verdict() != RecordVerifier.Verdict.VALID) {
+        throw new Malformed("ops", "are forged, or ahead of this node's clock");
+      }
+      verified.put(op.key(), one);
+    }
+    return verified;
+  }
+}

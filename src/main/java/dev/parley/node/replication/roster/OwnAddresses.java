@@ -1,0 +1,87 @@
+package dev.parley.node.replication.roster;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.peers.Reach;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides which addresses a node publishes, and which published ones it dials. A local address
+ * means another machine in each place, and a hostile node could aim one at this node's neighbours.
+ */
+record OwnAddresses(Host host, RosterOptions options) {
+
+  /** The TCP addresses of the widest scope that this node has, the best first. */
+  List<Multiaddr> published() {
+    List<Multiaddr> own = new ArrayList<>(host.addresses());
+    own.removeIf(address -> !address.isTcp() || !isPublished(address));
+    Reach scope = shared(widest(own.stream()));
+    if (!options.announced() && widest(own.stream()) != Reach.SAME_MACHINE && !own.isEmpty()) {
+      // Behind a router, the host of the URL is on no interface of this machine.
+      atUrl(own.get(0).port())
+          .filter(address -> Reach.of(address) == Reach.ANYWHERE)
+          .ifPresent(address -> own.add(0, address));
+    }
+    return own.stream()
+        .filter(address -> Reach.of(address).isSharedWith(scope))
+        .sorted(Comparator.comparing((Multiaddr address) -> Reach.of(address)).reversed())
+        .distinct()
+        .toList();
+  }
+
+  /** The URL for the list of nodes; null if it is not known, or of no use to the others. */
+  URI publishedUrl() {
+    return atUrl(1).filter(address -> !isPublished(address)).isPresent() ? null : url();
+  }
+
+  private boolean isPublished(Multiaddr address) {
+    return Reach.of(address).isSharedWith(narrowest());
+  }
+
+  /** Whether an address is not more local than this node is. */
+  boolean mayDial(Multiaddr address) {
+    Reach own = widest(Stream.concat(host.addresses().stream(), atUrl(1).stream()));
+    return isPublished(address) && Reach.of(address).isSharedWith(shared(own));
+  }
+
+  /** Loopback is of use only while the node knows of no other machine in its network. */
+  private Reach narrowest() {
+    boolean spansMachines =
+        Stream.concat(options.introducers().stream().limit(1), atUrl(1).stream())
+            .anyMatch(address -> Reach.of(address).isSharedWith(Reach.SAME_NETWORK));
+    return spansMachines ? Reach.SAME_NETWORK : Reach.SAME_MACHINE;
+  }
+
+  private URI url() {
+    return options.url().result();
+  }
+
+  private Reach shared(Reach scope) {
+    return options.shareLocalAddresses() && scope == Reach.ANYWHERE ? Reach.SAME_NETWORK : scope;
+  }
+
+  private static Reach widest(Stream<Multiaddr> addresses) {
+    return addresses
+        .map(Reach::of)
+        .filter(reach -> reach != Reach.NOWHERE)
+        .max(Comparator.naturalOrder())
+        .orElse(Reach.ANYWHERE);
+  }
+
+  private Optional<Multiaddr> atUrl(int port) {
+    if (url() == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Multiaddr.tcp(url().getHost(), port));
+    } catch (Malformed e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,221 @@
+package dev.parley.node.replication.roster;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Guest;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.MessageBudget;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.Reception;
+import dev.parley.libp2p.Requests;
+import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.StreamLimits;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.replication.intake.PeerBytes;
+import dev.parley.node.replication.intake.RecordVerifier;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes a libp2p host a node of a private network. For the loop of the host only. */
+public final class PrivatePeers implements Reception {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PrivatePeers.class);
+
+  private static final long TICK_MILLIS = 1_000;
+
+  /** A removed node dials this often, since its removal may turn void. */
+  private static final long REMOVED_DIAL_MILLIS = 3_600_000;
+
+  /** How long it may dial each time: enough for a few rounds of dials. */
+  private static final long REMOVED_WINDOW_MILLIS = 5_000;
+
+  private static final StreamLimits STREAMS = new StreamLimits(4, 4);
+
+  private final Host host;
+  private final RosterOptions options;
+  private final RosterNodes nodes;
+  private final Visits visits;
+  private final RosterSync sync;
+  private final OwnAddresses own;
+  private final NodeIdentities identities;
+  private final NodeDialer dialer;
+  private final PeerBytes bytes;
+  private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
+  private Loop.Timer timer;
+  private boolean removed;
+
+  /** When a removed node may next begin to dial, and until when it may dial now. */
+  private long nextWindow;
+
+  private long windowEnd;
+
+  /** Must be called before the host listens. It admits nobody until it has read the roster. */
+  public PrivatePeers(
+      Host host, RosterOptions options, RosterStore store, RecordVerifier verifier) {
+    this.host = host;
+    this.options = options;
+    List<PeerId> introducers = options.introducers().stream().map(Multiaddr::peer).toList();
+    nodes = new RosterNodes(store, host.peerId(), introducers, this::changed);
+    JoinContext context = new JoinContext(host, options.network(), nodes, store, verifier);
+    visits = new Visits(context);
+    sync = new RosterSync(context);
+    own = new OwnAddresses(host, options);
+    identities = new NodeIdentities(context, own);
+    dialer = new NodeDialer(host);
+    bytes = verifier.peerBytes();
+    bytes.countStrangers(store::standings);
+    host.reception(this);
+    host.handle(JoinContext.PROTOCOL, STREAMS, this::serve);
+    host.addListener(dialer);
+  }
+
+  /** Reads the roster, and begins to publish this node's identity and to dial the others. */
+  public Future<Void> start() {
+    timer = host.loop().every(TICK_MILLIS, this::tick);
+    options.url().onComplete(known -> host.loop().execute(identities::refresh));
+    return nodes.refresh().onSuccess(read -> tick());
+  }
+
+  /** Takes the roster that the store has published. */
+  public void rosterChanged(RosterSummary roster) {
+    nodes.update(roster);
+  }
+
+  /** Compares the roster with a connected peer. Fails if the peer is no longer connected then. */
+  public Future<Void> compareRoster(PeerId peer) {
+    return sync.compare(peer);
+  }
+
+  /** Whether a peer is a node of the roster. */
+  public boolean isNode(PeerId peer) {
+    return nodes.contains(peer);
+  }
+
+  /** Whether this node knows that it is no longer in the roster. */
+  public boolean isRemoved() {
+    return removed;
+  }
+
+  /** Whether the roster has no other node than this one. */
+  public boolean isOnlyNode() {
+    return nodes.all().equals(List.of(nodes.self()));
+  }
+
+  /** Whether the last dial to another node of the roster has failed. */
+  public boolean missesNode() {
+    return dialer.anyFails();
+  }
+
+  private void changed() {
+    for (Connection connection : host.connections()) {
+      if (!connection.isClosed() && !nodes.accepts(connection.remotePeer())) {
+        LOG.info("the peer {} is no longer a node of the roster", connection.remotePeer());
+        host.disconnect(connection.remotePeer(), "it is no longer a node of the roster");
+      }
+    }
+    if (removed == nodes.isRemoved()) {
+      return;
+    }
+    removed = !removed;
+    if (removed) {
+      LOG.warn(
+          "this node was removed from its network, and the other nodes refuse it. It asks them"
+              + " once an hour, and comes back if an admin undoes the removal or adds it again");
+      openWindow();
+    } else {
+      LOG.info("this node is in its network again");
+      dialer.reset();
+    }
+  }
+
+  private void openWindow() {
+    windowEnd = host.loop().now() + REMOVED_WINDOW_MILLIS;
+    nextWindow = host.loop().now() + REMOVED_DIAL_MILLIS;
+    dialer.reset();
+  }
+
+  private void tick() {
+    if (removed && host.loop().now() >= nextWindow) {
+      openWindow();
+    }
+    bytes.checkAuthors();
+    identities.refresh();
+    if (whyNotDial() == null) {
+      dialer.dial(addressesOfNodes());
+    }
+  }
+
+  /** An introducer's first addresses stay in use: they may be the only ones that work from here. */
+  private Map<PeerId, Set<Multiaddr>> addressesOfNodes() {
+    Map<PeerId, Set<Multiaddr>> found = new LinkedHashMap<>();
+    for (NodeIdentities.Published node : identities.all()) {
+      found.put(
+          node.peer(),
+          new LinkedHashSet<>(node.addresses().stream().filter(own::mayDial).toList()));
+    }
+    for (Multiaddr address : options.introducers()) {
+      if (address.host() != null) {
+        found
+            .computeIfAbsent(address.peer(), first -> new LinkedHashSet<>())
+            .add(address.withoutPeer());
+      }
+    }
+    found.keySet().removeIf(peer -> !nodes.accepts(peer));
+    return found;
+  }
+
+  @Override
+  public String protocol() {
+    return JoinContext.PROTOCOL;
+  }
+
+  @Override
+  public boolean expects(PeerId peer) {
+    return nodes.accepts(peer);
+  }
+
+  @Override
+  public String whyNotDial() {
+    return removed && host.loop().now() >= windowEnd
+        ? "this node was removed from its network, and dials only once an hour"
+        : null;
+  }
+
+  @Override
+  public void arrived(Guest guest) {
+    visits.add(guest);
+  }
+
+  /** The limits of streams and of their length bound the memory, so there is no budget. */
+  private void serve(Stream stream) {
+    Connection connection = stream.connection();
+    Requests.answer(
+        stream, host.loop(), JoinContext.REQUESTS, budget, request -> answer(connection, request));
+  }
+
+  private Future<Buffer> answer(Connection connection, Buffer request) {
+    if (connection.isClosed()) {
+      return Future.failedFuture("the connection is closed");
+    }
+    Visit visit = visits.of(connection);
+    return visit == null
+        ? sync.answer(connection, JoinRequest.decode(request))
+        : visit.answer(request);
+  }
+
+  /** Stops dialling. The host should be closed next. */
+  public void close() {
+    if (timer != null) {
+      timer.cancel();
+    }
+    host.removeListener(dialer);
+  }
+}

@@ -1,0 +1,174 @@
+package dev.parley.node.replication.roster;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Malformed;
+import dev.parley.crypto.Signatures;
+import dev.parley.libp2p.PeerId;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.Standing;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Future;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Which peers are nodes of the network, by the roster that this node has. For the loop only. */
+final class RosterNodes {
+
+  /** Addresses of peers that are kept, since each takes a square root on the curve. */
+  private static final int MAX_ADDRESSES = 1_024;
+
+  private final RosterStore store;
+  private final Address self;
+  private final Runnable onChange;
+  private final Map<PeerId, Optional<Address>> addresses = new BoundedMap<>(MAX_ADDRESSES);
+
+  /** The introducers that the roster says nothing about yet; empty once it has arrived. */
+  private final Set<Address> introducers = new LinkedHashSet<>();
+
+  private Map<Address, Hash> adds = new LinkedHashMap<>();
+  private RosterSummary roster;
+
+  /** Whether this node had no add when it started; null until the store has said so. */
+  private Boolean isNew;
+
+  private boolean hasAdd;
+  private boolean hasCompared;
+
+  /**
+   * @param onChange is called when the answers of this class may have changed
+   */
+  RosterNodes(RosterStore store, PeerId self, List<PeerId> introducers, Runnable onChange) {
+    this.store = store;
+    this.self = addressOf(self);
+    this.onChange = onChange;
+    introducers.stream()
+        .map(this::addressOf)
+        .filter(Objects::nonNull)
+        .forEach(this.introducers::add);
+  }
+
+  /** The address by which a peer would be in the roster; null if its key is of another kind. */
+  Address addressOf(PeerId peer) {
+    return addresses.computeIfAbsent(peer, RosterNodes::derive).orElse(null);
+  }
+
+  private static Optional<Address> derive(PeerId peer) {
+    try {
+      return Optional.ofNullable(Signatures.addressOf(NodeId.of(peer.bytes())));
+    } catch (Malformed otherKind) {
+      return Optional.empty();
+    }
+  }
+
+  /** Asks the store, whose published roster may still be on its way. */
+  Future<Void> refresh() {
+    return store.<RosterSummary>query(new Query.CurrentRoster()).compose(this::update);
+  }
+
+  Future<Void> update(RosterSummary next) {
+    if (roster == null || next.version() > roster.version()) {
+      roster = next;
+      adds = new LinkedHashMap<>();
+      next.nodes().forEach(node -> adds.put(node.address(), node.add()));
+      hasAdd |= adds.containsKey(self);
+      onChange.run();
+    }
+    boolean settled = isNew != null && hasAdd && introducers.isEmpty();
+    return settled ? Future.succeededFuture() : lookUpStandings();
+  }
+
+  private Future<Void> lookUpStandings() {
+    List<Address> keys = Stream.concat(Stream.of(self), introducers.stream()).toList();
+    return store
+        .standings(keys)
+        .andThen(
+            done -> {
+              if (done.succeeded()) {
+                found(keys, done.result());
+              }
+            })
+        .mapEmpty();
+  }
+
+  private void found(List<Address> keys, List<Standing> standings) {
+    hasAdd |= isKnown(self, standings.get(0));
+    isNew = isNew == null ? Boolean.valueOf(!hasAdd) : isNew;
+    for (int i = 1; i < keys.size(); i++) {
+      if (isKnown(keys.get(i), standings.get(i))) {
+        introducers.remove(keys.get(i));
+      }
+    }
+    // In the first comparison this node's add may arrive before that of the introducer.
+    if (hasAdd && (hasCompared || !isNew)) {
+      introducers.clear();
+    }
+    onChange.run();
+  }
+
+  /**
+   * The store may answer that a key is a node before the roster with that node arrives here. Until
+   * then the key is not known, or it would look like a removed node.
+   */
+  private boolean isKnown(Address key, Standing standing) {
+    return standing == Standing.NODE ? adds.containsKey(key) : standing != Standing.STRANGER;
+  }
+
+  /** Notes that this node has got the roster of another node. */
+  void compared() {
+    hasCompared = true;
+  }
+
+  /** Whether a peer gets gossip, sync and all the rest. */
+  boolean accepts(PeerId peer) {
+    Address address = addressOf(peer);
+    return adds.containsKey(address) || isNew != null && introducers.contains(address);
+  }
+
+  /** Whether the roster has a peer as a node. That of an introducer may not have arrived yet. */
+  boolean contains(PeerId peer) {
+    return adds.containsKey(addressOf(peer));
+  }
+
+  /** Whether this node is a node of its roster. */
+  boolean isIn() {
+    return adds.containsKey(self);
+  }
+
+  /** Whether this node was in the network, and no longer is. */
+  boolean isRemoved() {
+    return hasAdd && !isIn();
+  }
+
+  Address self() {
+    return self;
+  }
+
+  List<Address> all() {
+    return List.copyOf(adds.keySet());
+  }
+
+  /**
+   * The ops whose past a peer must have: the adds of both nodes, which are no heads if they came by
+   * a link, and the heads.
+   */
+  Future<List<Hash>> tipsFor(PeerId peer) {
+    return store
+        .ops(new RosterQuery.Heads())
+        .map(
+            heads ->
+                Stream.concat(Stream.of(adds.get(self), adds.get(addressOf(peer))), heads.stream())
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .toList());
+  }
+}

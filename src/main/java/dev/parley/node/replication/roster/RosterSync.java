@@ -1,0 +1,84 @@
+package dev.parley.node.replication.roster;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.PeerId;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares the roster with an admitted peer, in both directions. For the loop only. */
+final class RosterSync {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RosterSync.class);
+
+  private final JoinContext context;
+  private final RosterNodes nodes;
+
+  RosterSync(JoinContext context) {
+    this.context = context;
+    this.nodes = context.nodes();
+  }
+
+  /**
+   * Gives both nodes the admins' ops of both. Fails only if the peer is gone afterwards: other
+   * records must not wait for a roster that cannot be compared.
+   */
+  Future<Void> compare(PeerId peer) {
+    Connection connection = context.host().connection(peer);
+    return (connection == null ? Future.<Void>succeededFuture() : exchange(connection))
+        .onFailure(
+            failure ->
+                LOG.debug("the roster was not compared with {}: {}", peer, failure.toString()))
+        .eventually(nodes::refresh)
+        .transform(
+            done ->
+                context.host().connection(peer) != null
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(
+                        nodes.accepts(peer)
+                            ? "the connection has ended"
+                            : "the peer is no longer a node of the roster"));
+  }
+
+  private Future<Void> exchange(Connection connection) {
+    return nodes
+        .tipsFor(connection.remotePeer())
+        .compose(tips -> context.ask(connection, new JoinRequest.Show(tips)))
+        .map(JoinRequest::decodeIds)
+        .compose(
+            theirs -> {
+              nodes.compared();
+              return nodes.refresh().compose(fresh -> show(connection, theirs));
+            })
+        .mapEmpty();
+  }
+
+  /** Returns this node's tips, once the peer has them. */
+  private Future<List<Hash>> show(Connection connection, List<Hash> theirs) {
+    return nodes
+        .tipsFor(connection.remotePeer())
+        .compose(
+            tips ->
+                MissingOpsSender.show(
+                        context.store(), request -> context.ask(connection, request), tips, theirs)
+                    .map(tips));
+  }
+
+  /** An admitted peer could send any op by sync too, so none is held back here. */
+  Future<Buffer> answer(Connection connection, JoinRequest request) {
+    if (request instanceof JoinRequest.Show show) {
+      return show(connection, show.tips()).map(JoinRequest::encodeIds);
+    } else if (request instanceof JoinRequest.Has has) {
+      return context.answer(has);
+    } else if (request instanceof JoinRequest.Ops ops) {
+      String peer = connection.remotePeer().toString();
+      return context.verifier().store(Domain.MEMBERS, ops.ops(), peer, false).map(Buffer.buffer());
+    }
+    throw new Malformed("request", "is out of order");
+  }
+}

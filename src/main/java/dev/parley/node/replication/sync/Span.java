@@ -1,0 +1,18 @@
+package dev.parley.node.replication.sync;
+
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.sync.Range;
+
+/**
+ * The time that a session compares.
+ *
+ * @param fromMs older messages may be deleted
+ * @param toMs newer records may still be on their way
+ */
+record Span(long fromMs, long toMs) {
+
+  /** The positions that are compared in a domain. The asker leaves out expired files itself. */
+  Range in(Domain domain) {
+    return Range.ofMs(domain == Domain.MESSAGES ? fromMs : 0, toMs);
+  }
+}

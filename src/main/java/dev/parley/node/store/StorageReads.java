@@ -1,0 +1,76 @@
+package dev.parley.node.store;
+
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.Storage;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.rows.AuthorBytes;
+import dev.parley.node.store.rows.AuthorBytes.Sum;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Finds out who stores how much. The work grows with the roster and with the length of the list,
+ * but not with the number of strangers, of whom there may be millions.
+ */
+final class StorageReads {
+
+  /** Thousands of joins take less. A link or a node that stores more is being misused. */
+  private static final long ORDINARY_BYTES = 1_000_000;
+
+  private final AuthorBytes authors;
+  private final RosterRows roster;
+
+  StorageReads(Database database) {
+    authors = new AuthorBytes(database);
+    roster = new RosterRows(database);
+  }
+
+  /** As the quota counts it: with the user's earlier keys. */
+  long storedBy(Address user) {
+    return authors.of(user)
+        + roster.retired().predecessors(user).stream().mapToLong(authors::of).sum();
+  }
+
+  Storage largest(Query.LargestAuthors asked) {
+    Standing only = asked.only();
+    boolean fromRoster = only != null && only != Standing.STRANGER;
+    // The total comes first: what members write meanwhile must not count as the strangers'.
+    long total = authors.total();
+    long known = 0;
+    NavigableSet<Sum> largest = new TreeSet<>(Sum.LARGEST_FIRST);
+    for (Iterator<Address> keys = roster.keys().iterator(); keys.hasNext(); ) {
+      Address key = keys.next();
+      long bytes = authors.of(key);
+      known += bytes;
+      if (fromRoster && bytes > 0 && roster.standing(key) == only && !isLeftOut(key, bytes)) {
+        largest.add(new Sum(key, bytes));
+        if (largest.size() > asked.limit()) {
+          largest.pollLast();
+        }
+      }
+    }
+    List<Sum> listed =
+        fromRoster
+            ? List.copyOf(largest)
+            : authors.largest(
+                asked.limit(),
+                key ->
+                    only == null ? !isLeftOut(key, authors.of(key)) : roster.standing(key) == only);
+    return new Storage(
+        total, Math.max(0, total - known), listed.stream().map(this::author).toList());
+  }
+
+  /** A link and a removed node have signed records too, but are no former members. */
+  private boolean isLeftOut(Address key, long bytes) {
+    return bytes < ORDINARY_BYTES && roster.isFormerLinkOrNode(key);
+  }
+
+  private Storage.Author author(Sum sum) {
+    return new Storage.Author(sum.author(), sum.bytes(), roster.standing(sum.author()));
+  }
+}

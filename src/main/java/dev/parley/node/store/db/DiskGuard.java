@@ -1,0 +1,143 @@
+package dev.parley.node.store.db;
+
+import dev.parley.base.DiskSpace;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides whether a writer may write and when its log is synced. For the writer's thread. */
+public final class DiskGuard {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
+
+  private static final long CHECK_MS = 1_000;
+
+  /** The pause after a failed write, in which RocksDB may recover. */
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final StoreOptions options;
+  private final Database database;
+  private final StoreHealth health;
+  private final Object lock;
+  private boolean unsynced;
+  private long failedAt;
+
+  public DiskGuard(StoreOptions options, Database database, StoreHealth health) {
+    this.options = options;
+    this.database = database;
+    this.health = health;
+    this.lock = identityOfLock();
+  }
+
+  /** The identity (inode) of the lock file; null if it is missing or the system has none. */
+  private Object identityOfLock() {
+    try {
+      Path file = database.directory().resolve("LOCK");
+      return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  /** Starts periodic checks on the caller's context. */
+  public void start(Vertx vertx) {
+    check();
+    vertx.setPeriodic(CHECK_MS, timer -> check());
+    if (options.durability() == Durability.INTERVAL) {
+      vertx.setPeriodic(options.flushInterval().toMillis(), timer -> syncIfNeeded());
+    }
+  }
+
+  public boolean mayWrite() {
+    return health.isWritable() || health.hasDiskSpace() && mayUseReserve();
+  }
+
+  /** Whether only the reserve is free. */
+  public boolean isFull() {
+    return !health.hasDiskSpace();
+  }
+
+  /** Whether nothing but a lack of free space stands against a write. */
+  boolean mayUseReserve() {
+    return health.hasFiles() && (!health.hasFailed() || System.nanoTime() - failedAt > RETRY_NANOS);
+  }
+
+  /**
+   * The free space below which large messages are refused: a tenth of the disk, but between two and
+   * eight times the reserve. A tenth of a large disk is still plenty.
+   */
+  public static long lowFreeBytes(long diskBytes, long minFreeBytes) {
+    long reserve = Math.min(minFreeBytes, Long.MAX_VALUE / 8);
+    return Math.max(2 * reserve, Math.min(diskBytes / 10, 8 * reserve));
+  }
+
+  /** Marks that something is written, so the next sync isn't skipped. */
+  public void writing() {
+    unsynced = true;
+  }
+
+  /** Syncs now if the durability setting is {@link Durability#ALWAYS}. */
+  public void syncIfAlways() throws RocksDBException {
+    if (options.durability() == Durability.ALWAYS) {
+      syncLog();
+    }
+  }
+
+  void syncIfNeeded() {
+    if (health.hasFailed()) {
+      // After a failure, syncing fails until a later write has opened a new log.
+      return;
+    }
+    try {
+      syncLog();
+    } catch (RocksDBException e) {
+      LOG.error("cannot sync the log: {}", e.getMessage());
+      failed("the store cannot sync its log: " + e.getMessage());
+    }
+  }
+
+  public void failed(String reason) {
+    failedAt = System.nanoTime();
+    health.failed(reason);
+  }
+
+  private void syncLog() throws RocksDBException {
+    if (unsynced) {
+      database.syncLog();
+      unsynced = false;
+    }
+  }
+
+  /** Checks whether the disk accepts writes. */
+  public void check() {
+    health.setFilesPresent(Objects.equals(lock, identityOfLock()), database.directory());
+    if (!health.hasFiles()) {
+      return;
+    }
+    OptionalLong free = DiskSpace.free(options.directory());
+    if (free.isEmpty()) {
+      LOG.warn("cannot read the free disk space of {}", options.directory());
+      return;
+    }
+    long min = options.minFreeDiskBytes();
+    health.setDiskSpace(
+        free.getAsLong(), lowFreeBytes(DiskSpace.total(options.directory()), min), min);
+    try {
+      if (!health.isWritable() && mayWrite()) {
+        // Clients send no writes while the node isn't ready, so it must try itself.
+        database.probe();
+        health.recovered();
+      }
+    } catch (RocksDBException e) {
+      failedAt = System.nanoTime();
+    }
+  }
+}

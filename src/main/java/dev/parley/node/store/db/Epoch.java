@@ -1,0 +1,46 @@
+package dev.parley.node.store.db;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A number that stays the same only while a database has certainly lost no write. It derives from:
+ *
+ * <ul>
+ *   <li>the random content of a file, which is written anew when the node notices a loss;
+ *   <li>the time at which that file came to this disk, which no copy keeps. So a restore changes
+ *       the number, whatever tool made it;
+ *   <li>the boot of the machine, since a power failure loses the newest writes without a trace.
+ * </ul>
+ */
+final class Epoch {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Epoch.class);
+  private static final String FILE = "EPOCH";
+
+  private Epoch() {}
+
+  static int of(Path directory, boolean hasLostWrites) {
+    Path file = directory.resolve(FILE);
+    String fresh = UUID.randomUUID().toString();
+    try {
+      if (hasLostWrites || !Files.exists(file) || Files.size(file) != fresh.length()) {
+        Files.writeString(file, fresh);
+      }
+      return Objects.hash(Files.readString(file), changed(file), HighWaterMark.bootOfMachine());
+    } catch (IOException e) {
+      LOG.warn("clients have to compare their chats, since {} fails: {}", file, e.toString());
+      return fresh.hashCode();
+    }
+  }
+
+  private static String changed(Path file) throws IOException {
+    boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+    return Files.getAttribute(file, isUnix ? "unix:ctime" : "creationTime").toString();
+  }
+}

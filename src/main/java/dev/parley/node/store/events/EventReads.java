@@ -1,0 +1,213 @@
+package dev.parley.node.store.events;
+
+import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.inbox.DialogRows;
+import dev.parley.node.store.inbox.InboxChats;
+import dev.parley.node.store.rows.Arrival;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.MessageKeys;
+import dev.parley.node.store.rows.MessageValue;
+import dev.parley.node.store.rows.NodeIdCache;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.node.store.rows.Tag;
+import dev.parley.node.store.rows.Visibility;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import java.util.Set;
+import org.rocksdb.RocksIterator;
+
+/** Builds the event for an arrival from the stored record. */
+final class EventReads {
+
+  private final Database database;
+  private final GroupRows groups;
+  private final RosterRows roster;
+  private final InboxChats chats;
+  private final NodeIdCache origins = new NodeIdCache();
+
+  EventReads(Database database) {
+    this.database = database;
+    groups = new GroupRows(database);
+    roster = new RosterRows(database);
+    chats = new InboxChats(database);
+  }
+
+  /** A user with the groups whose events the user gets now. */
+  Subscriber subscriber(Address user) {
+    Set<Hash> followed = chats.groups(user);
+    if (roster.standing(user).isPerson()) {
+      followed.add(roster.id());
+    }
+    return new Subscriber(user, followed);
+  }
+
+  /**
+   * The event of an arrival, without the receiver's role. Null if the record has expired, was
+   * replaced by a later one, or is not visible to members.
+   */
+  Event event(Arrival arrival) {
+    byte[] seen = database.get(Column.seen(arrival.domain()), arrival.key().view());
+    if (seen == null) {
+      return null;
+    }
+    IndexEntry entry = IndexEntry.of(seen);
+    return switch (arrival.domain()) {
+      case MESSAGES -> message(arrival, entry);
+      case MEMBERS -> {
+        MemberOp op = groups.op(Hash.of(entry.place()), arrival.key());
+        yield op == null
+            ? null
+            : new Event(arrival.cursor(), op, op.kind(), null, null, arrival.isRestamping());
+      }
+      case READS -> read(arrival, entry);
+      case IDENTITY -> identity(arrival, entry);
+      case FILES -> null;
+    };
+  }
+
+  /**
+   * The event for one user, null if that user gets none.
+   *
+   * @param fellows the user's fellow members by groups
+   */
+  Event event(Arrival arrival, Subscriber subscriber, Set<Address> fellows) {
+    Event event = event(arrival);
+    boolean isOfFellow =
+        event != null && event.record() instanceof Identity it && fellows.contains(it.author());
+    if (event == null || !isOfFellow && !concerns(event, arrival, subscriber)) {
+      return null;
+    }
+    Role role = roleOf(event, subscriber);
+    return subscriber.isFirstDelivery(event, role) ? withRole(event, role) : null;
+  }
+
+  /** Whether the event really concerns a subscriber who was found by a tag of the arrival. */
+  boolean concerns(Event event, Arrival arrival, Subscriber subscriber) {
+    Address user = subscriber.user();
+    SignedRecord record = event.record();
+    return switch (record.domain()) {
+      case MESSAGES -> {
+        Message message = (Message) record;
+        boolean isInChat =
+            event.kind() == ChatKind.DM
+                ? user.equals(message.author()) || user.equals(message.peer())
+                : subscriber.groups().contains(message.chat());
+        Directive directive = message.directive();
+        yield isInChat && (!directive.isAddressed() || directive.to().contains(user));
+      }
+      // A former member is no longer subscribed to the group, so only the user tag can match.
+      case MEMBERS ->
+          subscriber.groups().contains(((MemberOp) record).chat())
+              || arrival.tag() == Tag.user(user);
+      case READS ->
+          user.equals(record.author())
+              || (event.peer() == null
+                  ? subscriber.groups().contains(((ReadMark) record).chat())
+                  : user.equals(event.peer()));
+      case IDENTITY ->
+          user.equals(record.author())
+              || subscriber.groups().contains(roster.id())
+              || chats.isAccepted(user, Ids.dmChat(user, record.author()));
+      case FILES -> false;
+    };
+  }
+
+  /** The user's current role in the group of an op; null for non-members and for other events. */
+  Role roleOf(Event event, Subscriber subscriber) {
+    return event.record() instanceof MemberOp op ? groups.role(op.chat(), subscriber.user()) : null;
+  }
+
+  static Event withRole(Event event, Role role) {
+    return role == null
+        ? event
+        : new Event(
+            event.cursor(), event.record(), event.kind(), event.peer(), role, event.isSilent());
+  }
+
+  private Event message(Arrival arrival, IndexEntry entry) {
+    byte[] key = MessageKeys.of(arrival.key(), entry);
+    byte[] value = database.get(Column.MESSAGES, key);
+    if (value == null) {
+      return null;
+    }
+    Message message = MessageValue.read(key, value, origins::of);
+    if (!isListed(message)) {
+      return null;
+    }
+    boolean isSilent = arrival.isRestamping() || Visibility.isResponse(database, message);
+    return new Event(arrival.cursor(), message, message.kind(), null, null, isSilent);
+  }
+
+  private boolean isListed(Message message) {
+    if (message.kind() == ChatKind.DM) {
+      return true;
+    }
+    if (message.directive().isAddressed()) {
+      Group group = groups.group(message.chat());
+      return group != null && group.kind() == message.kind();
+    }
+    return Visibility.isVisible(database, message);
+  }
+
+  private Event read(Arrival arrival, IndexEntry entry) {
+    byte[] encoded = database.get(Column.READS, entry.place());
+    if (encoded == null) {
+      return null;
+    }
+    ReadMark mark = (ReadMark) RecordCodec.decode(Domain.READS, encoded);
+    if (!arrival.isOf(mark)) {
+      return null;
+    }
+    Group group = groups.group(mark.chat());
+    if (group == null) {
+      Address peer = peer(mark);
+      return peer == null ? null : new Event(arrival.cursor(), mark, ChatKind.DM, peer, null);
+    }
+    return group.kind() != ChatKind.NETWORK && groups.member(mark.chat(), mark.author()).isMember()
+        ? new Event(arrival.cursor(), mark, group.kind(), null, null)
+        : null;
+  }
+
+  private Address peer(ReadMark mark) {
+    try (RocksIterator rows = database.within(Column.MESSAGES)) {
+      return DialogRows.seekLatest(rows, mark.chat())
+          ? DialogRows.Latest.of(rows.key(), rows.value()).other(mark.author())
+          : null;
+    }
+  }
+
+  private Event identity(Arrival arrival, IndexEntry entry) {
+    byte[] encoded = database.get(Column.IDENTITY, entry.place());
+    if (encoded == null) {
+      return null;
+    }
+    Identity identity = (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
+    return arrival.isOf(identity) && isInNetwork(identity.author())
+        ? new Event(arrival.cursor(), identity, null, null, null)
+        : null;
+  }
+
+  /**
+   * A hostile node can store any number of strangers' identities, and all people would get them.
+   */
+  private boolean isInNetwork(Address key) {
+    Standing standing = roster.standing(key);
+    return roster.id() == null || standing.isPerson() || standing == Standing.NODE;
+  }
+}

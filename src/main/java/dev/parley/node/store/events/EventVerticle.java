@@ -1,0 +1,168 @@
+package dev.parley.node.store.events;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.RefusedQuery;
+import dev.parley.node.store.db.Workers;
+import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.signal.Signal;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers {@link EventQuery} and sends live events, on one worker thread. The feed exists only
+ * while there are listeners, so that a node without streams needs no memory for it.
+ */
+public final class EventVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventVerticle.class);
+
+  private final Addresses addresses;
+  private final Database database;
+  private final SignalRules signals;
+  private final EventCursors cursors;
+  private final RecentPositions positions;
+
+  /** Null while nobody listens. */
+  private EventFeed feed;
+
+  private MessageConsumer<EventQuery> queries;
+  private MessageConsumer<Object> arrivals;
+  private boolean advancing;
+  private boolean stopped;
+
+  public EventVerticle(Addresses addresses, Database database, HybridClock clock) {
+    this.cursors = new EventCursors(addresses.peerId(), database.epoch());
+    this.positions = new RecentPositions(database, cursors, clock);
+    this.addresses = addresses;
+    this.database = database;
+    this.signals = new SignalRules(database);
+  }
+
+  @Override
+  public Future<?> start() {
+    EventBus bus = vertx.eventBus();
+    vertx.setPeriodic(EventQuery.CHECK_MS, timer -> forgetSilent());
+    sample();
+    vertx.setPeriodic(RecentPositions.SAMPLE_MS, timer -> sample());
+    arrivals = bus.localConsumer(addresses.arrivals(), message -> advance());
+    queries = bus.<EventQuery>consumer(addresses.events()).handler(this::answer);
+    return queries.completion();
+  }
+
+  @Override
+  public Future<?> stop() {
+    stopped = true;
+    return Future.join(queries.unregister(), arrivals.unregister())
+        .onComplete(silent -> feed = null)
+        .compose(silent -> Workers.afterQueuedTasks(context));
+  }
+
+  private void sample() {
+    try {
+      if (!stopped) {
+        positions.sample();
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("cannot read the end of the arrival log: {}", e.toString());
+    }
+  }
+
+  /** The feed catches up first: the sibling's position holds only for what arrives from now on. */
+  private void confirm(EventQuery.Confirm confirm) {
+    while (feed != null && feed.advance()) {}
+    cursors.confirm(confirm.peerId(), confirm.cursor());
+  }
+
+  private void forgetSilent() {
+    if (feed != null) {
+      feed.forgetSilent();
+      feed = feed.hasListeners() ? feed : null;
+    }
+  }
+
+  private static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  private Future<?> send(String listener, LiveEvents events) {
+    return vertx.eventBus().request(listener, events);
+  }
+
+  private void answer(Message<EventQuery> message) {
+    EventQuery query = message.body();
+    try {
+      if (query instanceof EventQuery.Read read) {
+        message.reply(feed().read(read));
+      } else if (query instanceof EventQuery.Check check) {
+        message.reply(feed().check(check));
+      } else if (query instanceof EventQuery.Relay relay) {
+        message.reply(relay(relay.signal()));
+      } else if (query instanceof EventQuery.OlderPosition older) {
+        message.reply(positions.olderThan(older.ageMs()));
+      } else if (query instanceof EventQuery.Confirm confirm) {
+        confirm(confirm);
+      } else if (feed != null) {
+        feed.close((EventQuery.Close) query);
+      }
+    } catch (RefusedQuery e) {
+      message.fail(e.refusal().ordinal(), e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("cannot answer {}", query.getClass().getSimpleName(), e);
+      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
+    }
+  }
+
+  private boolean relay(Signal signal) {
+    boolean isAdmitted = signals.admit(signal);
+    if (isAdmitted && feed != null) {
+      feed.relay(signal);
+    }
+    return isAdmitted;
+  }
+
+  private EventFeed feed() {
+    if (feed == null) {
+      feed =
+          new EventFeed(
+              database,
+              cursors,
+              this::send,
+              new SecureRandom(),
+              EventVerticle::nowMs,
+              SubscriberRegistry.MAX_MEMBERSHIPS);
+    }
+    return feed;
+  }
+
+  /** Advances the feed one chunk at a time, so that requests are answered in between. */
+  private void advance() {
+    if (advancing || feed == null) {
+      return;
+    }
+    try {
+      if (feed.advance()) {
+        advancing = true;
+        context.runOnContext(
+            turn -> {
+              advancing = false;
+              advance();
+            });
+      }
+    } catch (RuntimeException e) {
+      // The listeners notice that the feed was reset, and read all their streams again.
+      feed = null;
+      LOG.error("cannot read what has arrived", e);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.parley.node.store.events;
+
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.rows.Arrival;
+import dev.parley.node.store.rows.ArrivalLog;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.HybridClock;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The ends of the arrival log in the last minute. Sync leaves out the newest stamps, so it can
+ * confirm only a position that is some seconds old.
+ */
+final class RecentPositions {
+
+  static final long SAMPLE_MS = 1_000;
+  private static final int MAX_SAMPLES = 60;
+
+  private final Database database;
+  private final EventCursors cursors;
+  private final HybridClock clock;
+
+  /** The newest first. */
+  private final Deque<EventQuery.Position> samples = new ArrayDeque<>();
+
+  RecentPositions(Database database, EventCursors cursors, HybridClock clock) {
+    this.cursors = cursors;
+    this.database = database;
+    this.clock = clock;
+  }
+
+  void sample() {
+    Arrival last = ArrivalLog.last(database);
+    // Read second: the clock has seen the stamp of every record that has arrived.
+    long stampMs = Hlc.physicalMs(clock.last());
+    String cursor = last == null ? null : cursors.mixed(last.cursor());
+    if (cursor == null || !samples.isEmpty() && samples.peekFirst().cursor().equals(cursor)) {
+      return;
+    }
+    samples.addFirst(new EventQuery.Position(cursor, stampMs));
+    if (samples.size() > MAX_SAMPLES) {
+      samples.removeLast();
+    }
+  }
+
+  /** The newest position up to which all stamps are older than this. */
+  EventQuery.Position olderThan(long ageMs) {
+    long limitMs = clock.nowMs() - ageMs;
+    return samples.stream()
+        .filter(sample -> sample.stampMs() < limitMs)
+        .findFirst()
+        .orElse(EventQuery.Position.NONE);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.parley.node.store.events;
+
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.RefusedQuery;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.signal.Signal;
+import dev.parley.protocol.signal.SignalGate;
+
+/** Decides whose signals reach live streams: only those of who may write there. For one thread. */
+final class SignalRules {
+
+  private final GroupRows groups;
+  private final RosterRows roster;
+  private final SignalGate gate = new SignalGate();
+
+  SignalRules(Database database) {
+    groups = new GroupRows(database);
+    roster = new RosterRows(database);
+  }
+
+  /** False for a signal that is too early. Throws if its author may not write in its chat. */
+  boolean admit(Signal signal) {
+    if (roster.id() != null && !roster.standing(signal.author()).isPerson()) {
+      throw new RefusedQuery(Refusal.NOT_MEMBER, "the author is not in this network");
+    }
+    if (signal.peer() == null) {
+      requireWriter(signal);
+    }
+    return gate.tryPass(signal);
+  }
+
+  private void requireWriter(Signal signal) {
+    Group group = groups.group(signal.chat());
+    boolean hasMessages = group != null && group.kind() != ChatKind.NETWORK;
+    Role role = hasMessages ? groups.role(signal.chat(), signal.author()) : null;
+    if (role == null) {
+      throw new RefusedQuery(
+          groups.notMember(signal.chat(), signal.author()), "the author is not a member");
+    }
+    if (!group.mayWrite(role)) {
+      throw new RefusedQuery(Refusal.NOT_ADMIN, "only admins write in a channel");
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.parley.node.store.events;
+
+import dev.parley.node.bus.events.Event;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** A user who receives events. */
+final class Subscriber {
+
+  /** A live stream, with the number that its listener gave it. */
+  record Stream(Listener listener, long number) {}
+
+  private final Address user;
+  private final Set<Hash> groups;
+  private final List<Stream> streams = new ArrayList<>();
+  private Hash lastOp;
+  private long lastStamp;
+  private Role lastRole;
+
+  /**
+   * @param groups the groups of which the user is a member, and the roster
+   */
+  Subscriber(Address user, Set<Hash> groups) {
+    this.user = user;
+    this.groups = groups;
+  }
+
+  Address user() {
+    return user;
+  }
+
+  Set<Hash> groups() {
+    return groups;
+  }
+
+  List<Stream> streams() {
+    return streams;
+  }
+
+  /** Filters duplicates: false if the user has just received the same op with the same role. */
+  boolean isFirstDelivery(Event event, Role role) {
+    if (!(event.record() instanceof MemberOp op)) {
+      return true;
+    }
+    boolean duplicate = op.key().equals(lastOp) && op.hlc() == lastStamp && role == lastRole;
+    lastOp = op.key();
+    lastStamp = op.hlc();
+    lastRole = role;
+    return !duplicate;
+  }
+}

@@ -1,0 +1,249 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides whether the node accepts an op of a member or admin from its own client. It accepts only
+ * ops that have the effect which the client expects. Ops from other nodes are always stored.
+ */
+final class GroupPermissions {
+
+  /** The most ops to name in a refusal. A chain of ops in one request can be after that many. */
+  private static final int MAX_UNSEEN = 1_400;
+
+  private final GroupRows rows;
+  private final Hash chat;
+  private final GroupOp op;
+  private final boolean undo;
+  private final boolean isReplaying;
+
+  /** The loose ops that the op must be after, and is not. */
+  private final Set<Hash> lacking = new LinkedHashSet<>();
+
+  private boolean lacksCovered;
+
+  /** Null if it is not known what the op has seen; then it is taken to have seen everything. */
+  private OpPast past;
+
+  /**
+   * @param undo whether the client deliberately undoes ops of other users
+   * @param isReplaying whether the rows do not reflect all stored ops yet
+   */
+  GroupPermissions(GroupRows rows, Hash chat, GroupOp op, boolean undo, boolean isReplaying) {
+    this.rows = rows;
+    this.chat = chat;
+    this.op = op;
+    this.undo = undo;
+    this.isReplaying = isReplaying;
+  }
+
+  /** The outcome if the op is refused, otherwise null. */
+  Outcome check() {
+    Refusal refusal = refusal();
+    if (refusal == Refusal.STALE_PREV) {
+      return Outcome.lacks(op.id(), List.copyOf(lacking));
+    }
+    return refusal == null ? null : Outcome.refused(op.id(), refusal);
+  }
+
+  private Refusal refusal() {
+    GroupRow group = rows.row(chat);
+    if (op.isCreate()) {
+      return group == null ? null : Refusal.EXISTS;
+    }
+    MemberRow author = rows.member(chat, op.author());
+    if (group == null || !author.isMember()) {
+      return rows.notMember(chat, op.author());
+    }
+    boolean leaves = op.type() == OpType.REMOVE && op.isSteppingDown();
+    if (!leaves && !author.isAdmin()) {
+      return Refusal.NOT_ADMIN;
+    }
+    boolean isForRoster =
+        op.role() == Role.NODE
+            || op.type() == OpType.PURGE
+            || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+    if (isForRoster && group.group().kind() != ChatKind.NETWORK) {
+      return Refusal.INVALID;
+    }
+    // The present title could win against a new one.
+    if (!findPast(group) || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
+      return Refusal.STALE_PREV;
+    }
+    return refusal(author, rows.member(chat, op.target()));
+  }
+
+  /** Returns false if the node lacks a part of the op's past, or if the op is too far behind. */
+  private boolean findPast(GroupRow group) {
+    OpPast found = new OpPast(rows, chat, group.heads(), op.prev());
+    if (found.missing() != null) {
+      return false;
+    }
+    if (isReplaying && (found.isTooLarge() || !found.outside().isEmpty())) {
+      return true;
+    }
+    if (found.isTooLarge() || found.unseen() == null) {
+      return undo;
+    }
+    past = found;
+    return true;
+  }
+
+  private boolean isSeen(Hash id) {
+    return past == null || past.contains(id);
+  }
+
+  private Refusal refusal(MemberRow author, MemberRow target) {
+    if (op.type() == OpType.REMOVE
+        && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
+      return Refusal.NOT_FOUND;
+    }
+    // Such an op could outrank, or make void, what the client has not seen.
+    boolean needsAllHeads =
+        op.makesAdmin()
+            || op.isRevoking() && target.isAdmin()
+            || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+    if (needsAllHeads && !undo && past != null && !past.unseen().isEmpty()) {
+      return Refusal.STALE_PREV;
+    }
+    Seniority power = null;
+    if (!op.isSteppingDown()) {
+      power = author.membership() == null ? author.rank() : seenPower(author.membership());
+      if (power == null) {
+        return Refusal.STALE_PREV;
+      }
+    }
+    boolean removesPerson = op.type() == OpType.REMOVE && !op.role().isLimited();
+    boolean undoesAdmin = undo && power != null && outranks(power, target);
+    if (removesPerson && !target.isMember() && !undoesAdmin) {
+      return Refusal.NOT_FOUND;
+    }
+    if (removesPerson && target.isMember() && target.membership() == null) {
+      requireJoins(target.by());
+    }
+    for (Grant grant : open(target.membership())) {
+      // An undo makes the op void by which the admin has stepped down.
+      if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
+        if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
+          return Refusal.NOT_ADMIN;
+        }
+        if (!(undoesAdmin && hasUnseenGiver(grant))) {
+          require(grant.place().op());
+        }
+      }
+    }
+    if (author.isAdmin() && past != null) {
+      requireWhatItEnds();
+    }
+    return lacksCovered || !lacking.isEmpty() ? Refusal.STALE_PREV : null;
+  }
+
+  /**
+   * Whether an undo need not name a grant, because it comes from a link or an admin whose own Add
+   * the op has not seen. The target may have made these, and naming them would keep all that it did
+   * before.
+   */
+  private boolean hasUnseenGiver(Grant grant) {
+    Membership giver = rows.member(chat, grant.by()).membership();
+    return giver == null
+        || giver.grants().stream().noneMatch(its -> its.isAdmin() && isSeen(its.place().op()))
+            && rows.limited(chat, grant.by()).limit(MAX_UNSEEN).noneMatch(add -> isSeen(add.id()));
+  }
+
+  private boolean hasLimitedRoleToRemove() {
+    return rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended());
+  }
+
+  /** Whether the op can end an Add of its target as admin, even if the target has given that up. */
+  private boolean outranks(Seniority power, MemberRow target) {
+    // With too many grants for a row that is assumed, or an admin could escape by many Adds.
+    return target.membership() == null
+        || target.membership().grants().stream()
+            .anyMatch(
+                grant ->
+                    grant.isAdmin()
+                        && power.isOlderThan(grant.place())
+                        && isSeen(grant.place().op()));
+  }
+
+  /**
+   * A target with too many grants for a row may have come by this link; the row does not say how.
+   */
+  private void requireJoins(Address link) {
+    for (LimitedAdd add : rows.limited(chat, link).limit(MAX_UNSEEN).toList()) {
+      rows.addedBy(chat, add.id())
+          .filter(join -> join.getValue().equals(op.target()))
+          .takeWhile(any -> lacking.size() < MAX_UNSEEN)
+          .forEach(join -> require(join.getKey()));
+    }
+  }
+
+  /**
+   * The op must be after the invitations and nodes that it ends, and after what they have added.
+   */
+  private void requireWhatItEnds() {
+    if (undo) {
+      rows.limited(chat, op.target())
+          .filter(add -> add.isRemovedBy(op) && !add.ended())
+          .limit(MAX_UNSEEN)
+          .forEach(add -> require(add.id()));
+      return;
+    }
+    for (Iterator<LimitedAdd> adds = Invitations.endedBy(rows, chat, op);
+        adds.hasNext() && lacking.size() < MAX_UNSEEN; ) {
+      LimitedAdd add = adds.next();
+      int before = lacking.size();
+      rows.addedBy(chat, add.id())
+          .takeWhile(any -> lacking.size() < MAX_UNSEEN)
+          .forEach(added -> require(added.getKey()));
+      // An op that is after a limited op is after its Add too.
+      if (lacking.size() == before) {
+        require(add.id());
+      }
+    }
+  }
+
+  private void require(Hash id) {
+    if (isSeen(id)) {
+      return;
+    }
+    if (past.isCovered(id)) {
+      lacksCovered = true;
+    } else {
+      lacking.add(id);
+    }
+  }
+
+  private Seniority seenPower(Membership author) {
+    return open(author).stream()
+        .filter(Grant::isAdmin)
+        .map(Grant::place)
+        .filter(place -> isSeen(place.op()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static List<Grant> open(Membership membership) {
+    return membership == null
+        ? List.of()
+        : membership.grants().stream().filter(Grant::isOpen).toList();
+  }
+}

@@ -1,0 +1,17 @@
+package dev.parley.node.store.group;
+
+import dev.parley.protocol.Address;
+
+/** The ops that count in a group do not fit into the memory of a replay. */
+public final class GroupTooLarge extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  /** Who signed most of the ops that were loaded. */
+  final transient Address mainAuthor;
+
+  GroupTooLarge(Address mainAuthor) {
+    super(null, null, false, false);
+    this.mainAuthor = mainAuthor;
+  }
+}

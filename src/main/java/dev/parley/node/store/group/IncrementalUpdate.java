@@ -1,0 +1,355 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPlace.Part;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Seniority;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Updates the rows of a group incrementally for one new op, reading only the few rows that it
+ * affects. This works for nearly all ops. It fails for an op that may invalidate ops which its
+ * author had not seen, such as the removal of an admin who was active at the same time. Then the
+ * group must be replayed.
+ *
+ * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no op of the
+ * trunk names yet. Each method that returns a boolean returns false if the group must be replayed.
+ */
+final class IncrementalUpdate {
+
+  /** The most former admins whose power one op may end, and the most leaves to look at. */
+  private static final int MAX_CHANGED = 64;
+
+  /** The most invitations that one op may end, and the most limited ops that it may keep. */
+  private static final int MAX_LIMITED = 10_000;
+
+  private final GroupRows rows;
+  private final GroupChange change;
+  private final Hash chat;
+  private final GroupOp op;
+  private GroupRow group;
+  private OpPast past;
+  private OpPlace place;
+  private boolean empowers;
+
+  IncrementalUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
+    this.rows = rows;
+    this.change = change;
+    this.chat = chat;
+    this.op = op;
+  }
+
+  /** Updates the rows. If the group must be replayed, it changes none that matter. */
+  boolean run() throws RocksDBException {
+    group = rows.row(chat);
+    if (op.isCreate()) {
+      return create();
+    }
+    OpPlace known = rows.place(chat, op.id());
+    if (group == null || known != null && known.isInTrunk()) {
+      return true;
+    }
+    MemberRow author = rows.member(chat, op.author());
+    if (author.mayHavePower()) {
+      past = new OpPast(rows, chat, group.heads(), op.prev());
+      if (past.missing() != null) {
+        change.waits(op.id(), past.missing());
+        return known != null || leave();
+      }
+      if (known != null || isInDoubt(author.membership())) {
+        return false;
+      }
+      Grant power = powerOf(author.membership());
+      if (power != null) {
+        return adminsOp(power);
+      }
+    }
+    // Anybody can sign thousands of ops without effect. They end here, and get no row.
+    LimitedAdd permit = permitOf(op);
+    return permit != null ? limitedOp(permit) : known != null || leave();
+  }
+
+  /** Whether the op has given its target a role in which stored ops of that key may count. */
+  boolean empowersTarget() {
+    return empowers;
+  }
+
+  private boolean create() throws RocksDBException {
+    if (group != null) {
+      // If there are several Creates, the one with the lowest id counts.
+      return op.id().compareTo(group.created()) >= 0;
+    }
+    place = OpPlace.after(List.of(), op, Part.COVERED);
+    Group created = Group.of(op, op.title());
+    group = new GroupRow(created, op.id(), seniority(), List.of(op.id()), 0, false);
+    return count(group, false);
+  }
+
+  private Seniority seniority() {
+    return place.seniority(op.id());
+  }
+
+  /** Adds an op that counts to the trunk, gives its target the role, and writes all changes. */
+  private boolean count(GroupRow next, boolean isLimitedOp) throws RocksDBException {
+    ChatKind kind = group.group().kind();
+    LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), place.time());
+    if (isNamedByLeave(op) || op.isAdd() && change.membership(op.target()) == null) {
+      return false;
+    }
+    if (limited != null) {
+      change.limited(limited);
+    } else if (op.isAdd()) {
+      List<Grant> grants = new ArrayList<>(change.membership(op.target()).grants());
+      grants.add(Grant.of(seniority(), op, place.time()));
+      grants.sort(Comparator.comparing(Grant::place));
+      change.membership(op.target(), grants);
+    }
+    empowers = limited != null || op.makesAdmin();
+    change.rows(GroupRows.rowsOf(chat, kind, op, seniority(), isLimitedOp));
+    change.place(op.id(), place);
+    change.list(op);
+    change.write(next, op.id());
+    return true;
+  }
+
+  /** Whether an op that enters the trunk may change the effect of a leave that came before it. */
+  private boolean isNamedByLeave(GroupOp entering) {
+    List<Address> leavers = rows.leaversNaming(chat, entering.id()).limit(MAX_CHANGED + 1).toList();
+    return leavers.size() > MAX_CHANGED
+        || leavers.stream().anyMatch(key -> key.equals(op.target()) || rows.hasAdd(chat, key));
+  }
+
+  // Ops of invitations and nodes.
+
+  /** The Add by which an op counts as a limited op, null if there is none. */
+  private LimitedAdd permitOf(GroupOp it) {
+    LimitedAdd add =
+        it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().get(0)) : null;
+    // An end is after all ops that it keeps, so they are in the trunk already.
+    return add != null && !add.ended() && add.permits(it) ? add : null;
+  }
+
+  private boolean limitedOp(LimitedAdd permit) throws RocksDBException {
+    place = OpPlace.after(List.of(rows.place(chat, permit.id())), op, Part.LOOSE);
+    change.limited(permit.usedAt(place.time()));
+    return count(group, true);
+  }
+
+  // Ops that do not count.
+
+  /** Applies an op outside the trunk. It has an effect only if its author gives up a role. */
+  private boolean leave() throws RocksDBException {
+    if (!op.isGivingUp() || !rows.hasAdd(chat, op.author())) {
+      return true;
+    }
+    List<Hash> named = op.prev().stream().filter(this::isInTrunk).toList();
+    Membership membership = change.membership(op.author());
+    if (named.isEmpty() || membership == null) {
+      return named.isEmpty();
+    }
+    past = new OpPast(rows, chat, group.heads(), named);
+    place = past.placeOf(op, Part.LEAVE);
+    List<Grant> grants =
+        membership.grants().stream()
+            .filter(grant -> op.canRevoke(grant) && place.time() <= grant.until())
+            .toList();
+    List<LimitedAdd> adds =
+        rows.limited(chat, op.author())
+            .filter(add -> add.isRemovedBy(op) && place.time() <= add.until())
+            .limit(MAX_CHANGED + 1)
+            .toList();
+    List<Grant> seenGrants = grants.stream().filter(this::isSeen).toList();
+    List<LimitedAdd> seenAdds = adds.stream().filter(add -> past.contains(add.id())).toList();
+    boolean seesAll = seenGrants.size() == grants.size() && seenAdds.size() == adds.size();
+    // If a role is revoked already, another op may lose its place in the list.
+    if (adds.size() > MAX_CHANGED
+        || !seesAll && past.unseen() == null
+        || seenGrants.stream().anyMatch(grant -> grant.power() || !grant.isOpen())
+        || seenAdds.stream().anyMatch(add -> !add.isOpen())) {
+      return false;
+    }
+    if (!seenGrants.isEmpty()) {
+      change.membership(
+          op.author(),
+          membership.grants().stream()
+              .map(grant -> seenGrants.contains(grant) ? grant.revokedAt(place.time(), op) : grant)
+              .toList());
+    } else if (seenAdds.isEmpty()) {
+      return true;
+    }
+    seenAdds.forEach(add -> change.limited(add.revokedAt(place.time(), false)));
+    change.place(op.id(), place);
+    change.list(op);
+    change.write(group, op.id());
+    return true;
+  }
+
+  private boolean isInTrunk(Hash id) {
+    OpPlace its = rows.place(chat, id);
+    return its != null && its.isInTrunk();
+  }
+
+  // Ops of admins.
+
+  /** Whether the rows cannot tell if the op counts, or if its ancestors do. */
+  private boolean isInDoubt(Membership author) {
+    if (author == null || group.needsReplay() || past.isTooLarge() || past.unseen() == null) {
+      return true;
+    }
+    // An author who has left may not have seen that.
+    boolean hasLeft = author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
+    return hasLeft && !past.unseen().isEmpty() || past.outside().stream().anyMatch(this::mayCount);
+  }
+
+  private boolean mayCount(GroupOp it) {
+    return !it.isCreate()
+        && (rows.member(chat, it.author()).mayHavePower() || permitOf(it) != null);
+  }
+
+  /** The oldest Add by which the op counts, null if it does not. */
+  private Grant powerOf(Membership author) {
+    return author.grants().stream()
+        .filter(grant -> grant.power() && grant.isOpen() && isSeen(grant))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean isSeen(Grant grant) {
+    return past.contains(grant.place().op());
+  }
+
+  private boolean adminsOp(Grant power) throws RocksDBException {
+    place = past.placeOf(op, Part.COVERED);
+    GroupRow next = next();
+    if (next.heads().size() > Limits.PREV_OPS
+        || past.outside().stream().anyMatch(it -> it.isGivingUp() || isNamedByLeave(it))
+        || mayInvalidateUnseen()
+        || !endPowerOfThoseWhoLeft(power)
+        || !revokeGrants(power)
+        || !endLimitedAdds()) {
+      return false;
+    }
+    past.uncovered().forEach((id, its) -> change.place(id, its.asCovered()));
+    past.outside().forEach(change::list);
+    return count(next, false);
+  }
+
+  /**
+   * Whether the op may invalidate an unseen op. The author of that op may lose admin power because
+   * this op revokes it, or because that author gave it up and this op has seen that.
+   */
+  private boolean mayInvalidateUnseen() {
+    return past.unseen().stream()
+        .map(id -> rows.op(chat, id).author())
+        .distinct()
+        .anyMatch(
+            user -> {
+              boolean isTaken = op.isRevoking() && user.equals(op.target());
+              Membership its = rows.member(chat, user).membership();
+              return its == null
+                  || its.grants().stream()
+                      .anyMatch(grant -> grant.isAdmin() && (isTaken || !grant.isOpen()));
+            });
+  }
+
+  /**
+   * Ends the power of junior admins who left: their ops can count until a more senior admin acts.
+   */
+  private boolean endPowerOfThoseWhoLeft(Grant power) {
+    List<Address> left = rows.leftAfter(chat, power.place()).limit(MAX_CHANGED + 1).toList();
+    for (Address user : left) {
+      Membership membership = change.membership(user);
+      if (!past.unseen().isEmpty() || membership == null || left.size() > MAX_CHANGED) {
+        return false;
+      }
+      change.membership(
+          user,
+          membership.grants().stream()
+              .map(
+                  grant ->
+                      !grant.isOpen() && power.place().isOlderThan(grant.place())
+                          ? grant.withoutPower()
+                          : grant)
+              .toList());
+    }
+    return true;
+  }
+
+  private boolean revokeGrants(Grant power) {
+    if (!op.isRevoking()) {
+      return true;
+    }
+    Membership before = change.membership(op.target());
+    if (before == null) {
+      return false;
+    }
+    List<Grant> grants = new ArrayList<>();
+    for (Grant grant : before.grants()) {
+      boolean takes = op.canRevoke(grant) && isSeen(grant);
+      boolean overrules = takes && (!grant.isAdmin() || power.place().isOlderThan(grant.place()));
+      boolean revokes = overrules || takes && op.isSteppingDown();
+      if (revokes && movesRevocation(grant.until())) {
+        return false;
+      }
+      Grant left = overrules ? grant.withoutPower() : grant;
+      grants.add(revokes ? left.revokedAt(place.time(), op) : left);
+    }
+    change.membership(op.target(), grants);
+    return true;
+  }
+
+  /** Whether the op may replace another one as the first that revokes an Add. */
+  private boolean movesRevocation(long until) {
+    return until != Grant.OPEN && place.time() <= until;
+  }
+
+  private boolean endLimitedAdds() {
+    int budget = MAX_LIMITED;
+    for (Iterator<LimitedAdd> adds = Invitations.endedBy(rows, chat, op); adds.hasNext(); ) {
+      LimitedAdd add = adds.next();
+      budget -= 1 + add.used();
+      if (budget < 0) {
+        return false;
+      }
+      if (past.contains(add.id())) {
+        if (movesRevocation(add.until())
+            || !rows.addedBy(chat, add.id()).allMatch(kept -> past.contains(kept.getKey()))) {
+          return false;
+        }
+        change.limited(add.revokedAt(place.time(), true));
+      }
+    }
+    return true;
+  }
+
+  private GroupRow next() {
+    List<Hash> heads = new ArrayList<>(group.heads());
+    heads.retainAll(past.unseen());
+    heads.add(op.id());
+    heads.sort(null);
+    boolean titles = op.type() == OpType.SET_TITLE && group.titled().isOlderThan(seniority());
+    return new GroupRow(
+        titles ? group.group().withTitle(op.title()) : group.group(),
+        group.created(),
+        titles ? seniority() : group.titled(),
+        heads,
+        group.members(),
+        false);
+  }
+}

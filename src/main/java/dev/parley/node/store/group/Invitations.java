@@ -1,0 +1,214 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Invitation.State;
+import dev.parley.node.bus.Query;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Reads invitations, and decides whether they are live. That depends on this node's clock. */
+public final class Invitations {
+
+  /** The most rows to skip for a page, which limits the work of a read. */
+  private static final int MAX_SKIPPED = 10_000;
+
+  /**
+   * @param sinceMs since when it is in this state; 0 if it is live
+   */
+  private record Status(State state, long sinceMs) {}
+
+  private final GroupRows rows;
+  private final RosterTracker roster;
+  private final LongSupplier nowMs;
+
+  public Invitations(GroupRows rows, RosterTracker roster, LongSupplier nowMs) {
+    this.rows = rows;
+    this.roster = roster;
+    this.nowMs = nowMs;
+  }
+
+  /** The Adds that an admin's op ends if it is after them. One may come twice. */
+  static Iterator<LimitedAdd> endedBy(GroupRows rows, Hash chat, GroupOp op) {
+    if (op.type() != OpType.REMOVE && !op.isRevoking()) {
+      return Collections.emptyIterator();
+    }
+    return Stream.concat(rows.limited(chat, op.target()), rows.madeBy(chat, op.target()))
+        .filter(add -> add.isEndedBy(op))
+        .iterator();
+  }
+
+  State state(Hash chat, LimitedAdd add) {
+    return status(chat, add).state();
+  }
+
+  private Status status(Hash chat, LimitedAdd add) {
+    Address author = add.author();
+    boolean isGone =
+        (rows.role(chat, author) == null || roster.retired().isLockedOut(author))
+            && !isNode(chat, author);
+    if (!add.isOpen()) {
+      return new Status(isGone ? State.INVITER_LEFT : State.REVOKED, Hlc.physicalMs(add.until()));
+    }
+    if (add.used() >= add.uses()) {
+      return new Status(State.USED_UP, Hlc.physicalMs(Math.max(add.from(), add.lastUsed())));
+    }
+    if (nowMs.getAsLong() >= add.expires()) {
+      return new Status(State.EXPIRED, Math.max(1, add.expires()));
+    }
+    if (isGone) {
+      return new Status(
+          State.INVITER_LEFT,
+          Hlc.physicalMs(Math.max(add.from(), rows.member(chat, author).removedAt())));
+    }
+    if (rows.role(chat, author) != Role.ADMIN) {
+      // A node has signed it. Only the successor for whom it did so may join.
+      return new Status(State.REVOKED, Hlc.physicalMs(add.from()));
+    }
+    return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
+  }
+
+  /** The status of a roster's invitation in the group that its link leads to. */
+  private Status inGroup(LimitedAdd add) {
+    Group group = rows.group(add.group());
+    LimitedAdd there =
+        group == null || group.kind() == ChatKind.NETWORK ? null : best(add.group(), add.key());
+    // Otherwise any admin of the group could make the link live again.
+    return there == null || !there.author().equals(add.author())
+        ? new Status(State.REVOKED, Hlc.physicalMs(add.from()))
+        : status(add.group(), there);
+  }
+
+  boolean isNode(Hash chat, Address key) {
+    return rows.limited(chat, key).anyMatch(add -> add.role() == Role.NODE && add.isOpen());
+  }
+
+  /** The oldest live invitation with this key, or else the oldest; null if there is none. */
+  LimitedAdd best(Hash chat, Address key) {
+    List<LimitedAdd> adds =
+        rows.limited(chat, key)
+            .filter(add -> add.role() == Role.INVITATION)
+            .limit(Invitation.MAX_JOINED)
+            .sorted(Comparator.comparing(LimitedAdd::place))
+            .toList();
+    return adds.stream()
+        .filter(add -> state(chat, add) == State.LIVE)
+        .findFirst()
+        .orElse(adds.isEmpty() ? null : adds.get(0));
+  }
+
+  /** Who made the link by which a user has the current role; null if it was no link. */
+  public Address makerOfLink(Hash chat, MemberRow member) {
+    Grant origin = member.membership() == null ? null : member.membership().origin();
+    LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);
+    return link == null ? null : link.maker();
+  }
+
+  public Invitation.Page page(Query.Invitations asked) {
+    Hash chat = asked.chat();
+    GroupRow group = rows.requireMember(chat, asked.reader());
+    MemberRow reader = rows.member(chat, asked.reader());
+    Stream<LimitedAdd> adds =
+        reader.isAdmin() ? rows.allLimited(chat, asked.after()) : rows.madeBy(chat, asked.reader());
+    List<Invitation> page = new ArrayList<>();
+    Address last = null;
+    int skipped = 0;
+    for (Iterator<LimitedAdd> all =
+            adds.filter(add -> asked.after() == null || add.key().compareTo(asked.after()) > 0)
+                .iterator();
+        all.hasNext(); ) {
+      LimitedAdd add = all.next();
+      boolean isFull = page.size() >= asked.limit() || skipped >= MAX_SKIPPED;
+      if (isFull && !add.key().equals(last)) {
+        return new Invitation.Page(group.heads(), ownAdds(reader), page, last);
+      }
+      last = add.key();
+      if (!isFull && add.role() == Role.INVITATION && !add.ended()) {
+        page.add(invitation(chat, add));
+      } else {
+        skipped++;
+      }
+    }
+    return new Invitation.Page(group.heads(), ownAdds(reader), page, null);
+  }
+
+  /** The oldest is enough to prove the role, and an op can name only a few. */
+  private static List<Hash> ownAdds(MemberRow member) {
+    if (member.membership() == null) {
+      return member.rank() == null ? List.of() : List.of(member.rank().op());
+    }
+    return member.membership().grants().stream()
+        .filter(grant -> grant.isOpen() && grant.role() == member.role())
+        .map(grant -> grant.place().op())
+        .limit(Limits.PREV_OPS / 2)
+        .toList();
+  }
+
+  public Invitation.Offer offer(Query.InvitationOf asked) {
+    Hash network = roster.current().id();
+    Hash group = asked.group() == null ? null : rows.groupStartingWith(asked.group());
+    boolean isGroup = group != null && rows.group(group).kind() != ChatKind.NETWORK;
+    return new Invitation.Offer(
+        network == null ? null : destination(network, asked.key()),
+        isGroup ? destination(group, asked.key()) : null);
+  }
+
+  private Invitation.Destination destination(Hash chat, Address key) {
+    LimitedAdd add = best(chat, key);
+    if (add == null) {
+      return null;
+    }
+    GroupRow row = rows.row(chat);
+    ChatKind kind = row.group().kind();
+    int members = kind == ChatKind.NETWORK ? roster.current().people() : row.members();
+    return new Invitation.Destination(
+        chat, kind, row.group().title(), members, invitation(chat, add));
+  }
+
+  private Invitation invitation(Hash chat, LimitedAdd add) {
+    Status status = status(chat, add);
+    List<Address> joined =
+        rows.addedBy(chat, add.id())
+            .map(Map.Entry::getValue)
+            .limit(Invitation.MAX_JOINED)
+            .distinct()
+            .toList();
+    MemberOp op = rows.op(chat, add.id()); // A purge may have deleted it.
+    return new Invitation(
+        add.key(),
+        add.id(),
+        add.author(),
+        add.maker(),
+        Hlc.physicalMs(add.from()),
+        add.expires(),
+        add.uses(),
+        add.used(),
+        add.forNodes(),
+        op != null && op.terms().has(Term.ADMIN),
+        add.group(),
+        status.state(),
+        status.sinceMs(),
+        joined);
+  }
+}

@@ -1,0 +1,117 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.Invitation.State;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Role;
+import java.util.Objects;
+
+/**
+ * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
+ * uses and the other limits are checked only here: ops from other nodes are always stored.
+ */
+final class LimitedPermissions {
+
+  private final GroupRows rows;
+  private final Invitations invitations;
+  private final RosterRows roster;
+  private final Hash chat;
+  private final GroupOp op;
+
+  LimitedPermissions(
+      GroupRows rows, Invitations invitations, RosterRows roster, Hash chat, GroupOp op) {
+    this.rows = rows;
+    this.invitations = invitations;
+    this.roster = roster;
+    this.chat = chat;
+    this.op = op;
+  }
+
+  /** The Add of the op's author in a limited role that the op names, null if there is none. */
+  static LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
+    return op.prev().stream()
+        .map(id -> rows.limited(chat, op.author(), id))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether so many newcomers may still join by links. */
+  static boolean hasRoom(GroupRow group, long newcomers) {
+    return !group.group().maySend(Role.MEMBER)
+        || group.members() + newcomers <= Limits.GROUP_MEMBERS;
+  }
+
+  /** The outcome if the op is not to be stored, otherwise null. */
+  Outcome check(LimitedAdd add) {
+    if (add.isRemovedBy(op)) {
+      return add.isOpen() ? null : Outcome.known(op.id(), add.until());
+    }
+    if (!add.permits(op)) {
+      return Outcome.refused(op.id(), Refusal.NOT_INVITED);
+    }
+    boolean isIn =
+        op.role() == Role.NODE
+            ? invitations.isNode(chat, op.target())
+            : op.role() == Role.MEMBER && rows.role(chat, op.target()) != null;
+    if (isIn) {
+      return Outcome.known(op.id(), op.hlc());
+    }
+    Refusal refusal = add.role() == Role.NODE ? invitationRefusal(add) : joinRefusal(add);
+    return refusal == null ? null : Outcome.refused(op.id(), refusal);
+  }
+
+  private Refusal joinRefusal(LimitedAdd link) {
+    Address old = link.inviter();
+    boolean isForSuccessor =
+        old != null
+            && link.isOpen()
+            && chat.equals(roster.id())
+            && invitations.isNode(chat, link.author())
+            && old.equals(GroupOp.of(rows.op(chat, link.id())).replaces());
+    return isForSuccessor
+        ? new SuccessorPermissions(rows, roster).joinRefusal(old, op)
+        : joinRefusal(chat, link);
+  }
+
+  private Refusal joinRefusal(Hash where, LimitedAdd link) {
+    State state = invitations.state(where, link);
+    if (state != State.LIVE) {
+      return state.refusal();
+    }
+    if (isRemoved(where, link)) {
+      return Refusal.NEWCOMER_REMOVED;
+    }
+    if (!hasRoom(rows.row(where), 1)) {
+      return Refusal.GROUP_FULL;
+    }
+    // Who cannot get into the link's group does not get into the network by it either.
+    Hash next = link.group();
+    boolean isLast = next == null || rows.role(next, op.target()) != null;
+    return isLast ? null : joinRefusal(next, invitations.best(next, link.key()));
+  }
+
+  /** A newer link brings a removed user back into a group, but no link into the network. */
+  private boolean isRemoved(Hash where, LimitedAdd link) {
+    Address newcomer = op.target();
+    return op.role() == Role.NODE
+        ? rows.limited(where, newcomer).anyMatch(add -> add.role() == Role.NODE && add.ended())
+        : roster.retired().isLockedOut(newcomer)
+            || rows.member(where, newcomer).wasRemovedAfter(link.from());
+  }
+
+  /** A node invites only successors. */
+  private Refusal invitationRefusal(LimitedAdd node) {
+    return node.isOpen() && op.replaces() != null && chat.equals(roster.id())
+        ? new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op)
+        : Refusal.NOT_ADMIN;
+  }
+}

@@ -1,0 +1,205 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupKeys;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.RetiredKeys;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
+import dev.parley.protocol.Term;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.rocksdb.RocksIterator;
+
+/** Answers {@link RosterQuery}s. Blocks on the disk. */
+public final class RosterHistory {
+
+  private final Database database;
+  private final GroupRows groups;
+  private final RetiredKeys retired;
+  private final Hash id;
+
+  public RosterHistory(Database database) {
+    this.database = database;
+    this.groups = new GroupRows(database);
+    this.retired = new RetiredKeys(database);
+    this.id = new RosterRows(database).id();
+  }
+
+  public RosterQuery.Ops answer(RosterQuery query) {
+    GroupRow roster = id == null ? null : groups.row(id);
+    if (roster == null) {
+      return new RosterQuery.Ops(List.of());
+    } else if (query instanceof RosterQuery.InTrunk asked) {
+      return new RosterQuery.Ops(asked.ids().stream().filter(op -> place(op) != null).toList());
+    } else if (query instanceof RosterQuery.Past asked) {
+      return new RosterQuery.Ops(inOrder(asked.of(), between(asked.of(), asked.without())));
+    } else if (query instanceof RosterQuery.RemovalsOf asked) {
+      return new RosterQuery.Ops(removalsOf(asked.node()));
+    } else if (query instanceof RosterQuery.Retiring asked) {
+      return new RosterQuery.Ops(Stream.ofNullable(retired.retiredBy(asked.key())).toList());
+    } else if (query instanceof RosterQuery.LeavesOf asked) {
+      return new RosterQuery.Ops(retired.leavesOf(asked.key()));
+    } else if (query instanceof RosterQuery.Leaves asked) {
+      return new RosterQuery.Ops(leaves(asked));
+    } else if (query instanceof RosterQuery.LeavesWithoutEnd) {
+      return new RosterQuery.Ops(leavesWithoutEnd(roster));
+    } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
+      return new RosterQuery.Ops(joinsOfNewAdmins(roster));
+    } else if (query instanceof RosterQuery.AddOfFirstAdmin) {
+      Stream<Hash> adds = groups.ids(GroupKeys.prefix(id, GroupKeys.ADMIN));
+      return new RosterQuery.Ops(
+          adds.filter(add -> !add.equals(roster.created())).limit(1).toList());
+    }
+    return new RosterQuery.Ops(roster.heads());
+  }
+
+  private List<Hash> leaves(RosterQuery.Leaves asked) {
+    return Stream.iterate(retired.nextLeaver(asked.after()), Objects::nonNull, retired::nextLeaver)
+        .filter(key -> !groups.member(id, key).equals(MemberRow.STRANGER))
+        .limit(asked.keys())
+        .flatMap(key -> retired.leavesOf(key).stream())
+        .toList();
+  }
+
+  private List<Hash> leavesWithoutEnd(GroupRow roster) {
+    return groups
+        .leftAfter(id, new Seniority(0, roster.created()))
+        .flatMap(key -> retired.leavesOf(key).stream())
+        .filter(leave -> place(leave) != null)
+        .toList();
+  }
+
+  /** A link with a second join, even a void one, appoints nobody: its holder can sign more. */
+  private List<Hash> joinsOfNewAdmins(GroupRow roster) {
+    return groups
+        .madeBy(id, groups.op(id, roster.created()).author())
+        .filter(link -> link.used() == 1 && groups.op(id, link.id()).terms().has(Term.ADMIN))
+        .filter(
+            link -> link.inviter() == null && groups.signedBy(id, link.key()).limit(2).count() == 1)
+        .flatMap(link -> groups.addedBy(id, link.id()))
+        .filter(join -> hasOnlyJoined(join.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private boolean hasOnlyJoined(Address key) {
+    Membership its = groups.member(id, key).membership();
+    return its != null && its.grants().size() == 1 && its.isMember() && !retired.contains(key);
+  }
+
+  /** Null outside the trunk. */
+  private OpPlace place(Hash op) {
+    OpPlace place = groups.place(id, op);
+    return place == null || !place.isInTrunk() ? null : place;
+  }
+
+  /** Walks back from both sets, deepest first, until only the past of the second one is left. */
+  private Map<Hash, OpPlace> between(List<Hash> of, List<Hash> without) {
+    Walk walk = new Walk();
+    without.forEach(op -> walk.reach(op, false));
+    of.forEach(op -> walk.reach(op, true));
+    Map<Hash, OpPlace> found = new HashMap<>();
+    while (!walk.wanted.isEmpty()) {
+      Hash op = walk.queue.remove();
+      OpPlace place = walk.places.get(op);
+      boolean isWanted = walk.wanted.remove(op);
+      if (isWanted) {
+        found.put(op, place);
+      }
+      place.prev().forEach(named -> walk.reach(named, isWanted));
+    }
+    return found;
+  }
+
+  private final class Walk {
+    private final Map<Hash, OpPlace> places = new HashMap<>();
+    private final PriorityQueue<Hash> queue = new PriorityQueue<>(deepestFirst(places));
+
+    /** The ops in the queue that no excluded op is after, so far. */
+    private final Set<Hash> wanted = new HashSet<>();
+
+    private void reach(Hash op, boolean isWanted) {
+      OpPlace place = places.containsKey(op) ? null : place(op);
+      if (place != null) {
+        places.put(op, place);
+        queue.add(op);
+      }
+      if (!isWanted) {
+        wanted.remove(op);
+      } else if (place != null) {
+        wanted.add(op);
+      }
+    }
+  }
+
+  private static Comparator<Hash> deepestFirst(Map<Hash, OpPlace> places) {
+    return Comparator.comparingInt((Hash op) -> -places.get(op).depth());
+  }
+
+  /**
+   * Depth first, so that a join comes just before the admin's op that names it: the receiver must
+   * keep it in memory until then.
+   */
+  private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPlace> places) {
+    Set<Hash> ordered = new LinkedHashSet<>();
+    Deque<Hash> path = new ArrayDeque<>(tips.stream().filter(places::containsKey).toList());
+    while (!path.isEmpty()) {
+      places.get(path.peek()).prev().stream()
+          .filter(named -> places.containsKey(named) && !ordered.contains(named))
+          .min(deepestFirst(places))
+          .ifPresentOrElse(path::push, () -> ordered.add(path.pop()));
+    }
+    return List.copyOf(ordered);
+  }
+
+  /** An add knows only when it was taken back, so the op is found by its time. */
+  private List<Hash> removalsOf(Address node) {
+    Set<Long> times = new HashSet<>();
+    groups
+        .limited(id, node)
+        .filter(add -> add.role() == Role.NODE && !add.isOpen())
+        .forEach(add -> times.add(add.until()));
+    if (times.isEmpty()) {
+      return List.of();
+    }
+    List<Hash> removals = new ArrayList<>();
+    byte[] prefix = GroupKeys.prefix(id, GroupKeys.PLACE);
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      for (rows.seek(prefix); rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
+        Hash op = GroupKeys.opOf(rows.key());
+        if (times.contains(OpPlace.of(rows.value()).time()) && removes(groups.op(id, op), node)) {
+          removals.add(op);
+        }
+      }
+    }
+    return removals;
+  }
+
+  private static boolean removes(MemberOp op, Address node) {
+    return op.type() == OpType.REMOVE && op.role() == Role.NODE && op.target().equals(node);
+  }
+}

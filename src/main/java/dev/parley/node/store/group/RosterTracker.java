@@ -1,0 +1,84 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.RetiredKeys;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the summary of the roster current. Any thread may read it; the rest is for the writer's
+ * thread.
+ */
+public final class RosterTracker {
+
+  private final GroupRows groups;
+  private final RosterRows rows;
+  private final List<Consumer<RosterSummary>> listeners = new CopyOnWriteArrayList<>();
+  private volatile RosterSummary current;
+  private boolean isChanged;
+  private boolean hasRemoval;
+
+  /**
+   * @param nowMs the wall clock, from which the first version derives
+   */
+  public RosterTracker(Database database, long nowMs) {
+    groups = new GroupRows(database);
+    rows = new RosterRows(database);
+    long version = Hlc.of(nowMs, 0);
+    current = rows.id() == null ? RosterSummary.NONE : read(version, version);
+  }
+
+  public RosterSummary current() {
+    return current;
+  }
+
+  RetiredKeys retired() {
+    return rows.retired();
+  }
+
+  /** Adds a listener. It is called on the writer's thread, after a change is written. */
+  public void onChange(Consumer<RosterSummary> listener) {
+    listeners.add(listener);
+  }
+
+  /** Notes a change of any group's rows. */
+  void changed(Hash chat, boolean removes) {
+    if (chat.equals(rows.id())) {
+      isChanged = true;
+      hasRemoval |= removes;
+    }
+  }
+
+  /** Tells the listeners of the noted changes. Call it after they are written. */
+  public void publish() {
+    if (!isChanged) {
+      return;
+    }
+    long version = current.version() + 1;
+    RosterSummary next = read(version, hasRemoval ? version : current.lastRemoval());
+    current = next;
+    isChanged = false;
+    hasRemoval = false;
+    listeners.forEach(listener -> listener.accept(next));
+  }
+
+  private RosterSummary read(long version, long lastRemoval) {
+    Hash id = rows.id();
+    GroupRow row = groups.row(id);
+    if (row == null) {
+      return new RosterSummary(id, version, lastRemoval, "", null, 0, rows.settings(), List.of());
+    }
+    Address root = groups.op(id, row.created()).author();
+    int people = row.members() - (groups.role(id, root) == null ? 0 : 1);
+    return new RosterSummary(
+        id, version, lastRemoval, row.group().title(), root, people, rows.settings(), rows.nodes());
+  }
+}

@@ -1,0 +1,114 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.RetiredKeys;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import java.util.List;
+
+/**
+ * Decides whether the node accepts the ops of a change of key from its own clients, and whether it
+ * lets a successor in. The HTTP API has verified the successor's consent.
+ */
+final class SuccessorPermissions {
+  /** How long after the leave a successor is let in. */
+  private static final long MAX_AGE_MS = 7 * Hlc.DAY_MS;
+
+  /** How many invitations nodes sign for one successor. Only a failed attempt needs another. */
+  private static final int MAX_ATTEMPTS = 20;
+
+  private final GroupRows rows;
+  private final RosterRows roster;
+  private final RetiredKeys retired;
+  private final Hash chat;
+
+  SuccessorPermissions(GroupRows rows, RosterRows roster) {
+    this.rows = rows;
+    this.roster = roster;
+    this.retired = roster.retired();
+    this.chat = roster.id();
+  }
+
+  /** Why an op of a member or an admin in the roster is refused; null if it is not. */
+  Refusal check(GroupOp op) {
+    if (op.successor() != null) {
+      return leaveRefusal(op);
+    }
+    if (op.replaces() != null) {
+      if (roster.standing(op.replaces()).isPerson()) {
+        return Refusal.KEY_IN_USE;
+      }
+      return wasMember(op.replaces()) ? null : Refusal.NOT_FOUND;
+    }
+    boolean addsRetired = op.isAdd() && !retired.leavesOf(op.target()).isEmpty();
+    return addsRetired ? Refusal.KEY_RETIRED : null;
+  }
+
+  private Refusal leaveRefusal(GroupOp leave) {
+    Address successor = leave.successor();
+    Grant first = retired.firstGrant(successor);
+    if (first != null && first.by().equals(leave.author())) {
+      return roster.standing(successor).isPerson() ? null : Refusal.KEY_IN_USE;
+    }
+    if (!isNew(successor)) {
+      return Refusal.KEY_IN_USE;
+    }
+    boolean isTooSoon =
+        rows.role(chat, leave.author()) != Role.ADMIN
+            && retired.predecessor(leave.author()) != null
+            && age(retired.firstGrant(leave.author()).from(), leave) < Hlc.DAY_MS;
+    return isTooSoon ? Refusal.SUCCESSOR_TOO_SOON : null;
+  }
+
+  private boolean isNew(Address key) {
+    return !wasMember(key) && roster.standing(key) != Standing.NODE && !retired.contains(key);
+  }
+
+  private boolean wasMember(Address key) {
+    return !rows.member(chat, key).equals(MemberRow.STRANGER);
+  }
+
+  /** Why the node's invitation for the successor of {@code old} is refused; null if it is not. */
+  Refusal invitationRefusal(Address old, GroupOp invitation) {
+    MemberOp leave = leaveToHonour(old, invitation);
+    if (leave == null) {
+      return Refusal.NOT_INVITED;
+    }
+    long attempts = rows.madeBy(chat, old).filter(add -> add.from() > leave.hlc()).count();
+    return attempts < MAX_ATTEMPTS ? null : Refusal.TOO_MANY_INVITATIONS;
+  }
+
+  /** The same for the join by that invitation. */
+  Refusal joinRefusal(Address old, GroupOp join) {
+    MemberOp leave = leaveToHonour(old, join);
+    return leave != null && join.target().equals(GroupOp.of(leave).successor())
+        ? null
+        : Refusal.NOT_INVITED;
+  }
+
+  /** The leave of a key whose successor may come in now; null if there is none. */
+  private MemberOp leaveToHonour(Address old, GroupOp now) {
+    List<Hash> leaves = retired.leavesOf(old);
+    // A leave that is not listed came after a removal, or its author's join is void.
+    if (leaves.size() != 1 || rows.place(chat, leaves.get(0)) == null || retired.isReplaced(old)) {
+      return null;
+    }
+    MemberOp leave = rows.op(chat, leaves.get(0));
+    return age(leave.hlc(), now) <= MAX_AGE_MS && isNew(GroupOp.of(leave).successor())
+        ? leave
+        : null;
+  }
+
+  private static long age(long hlc, GroupOp now) {
+    return Hlc.physicalMs(now.hlc()) - Hlc.physicalMs(hlc);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.parley.node.store.inbox;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.parley.node.bus.Preview;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.node.store.rows.MessageKeys;
+import dev.parley.node.store.rows.MessageValue;
+import dev.parley.node.store.rows.NodeIdCache;
+import dev.parley.node.store.rows.RecentMessages;
+import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.Visibility;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.RocksIterator;
+
+/** Reads the summary of a chat for an inbox: its newest message and the number of unread ones. */
+final class ChatSummaries {
+
+  /** The most messages of non-members to skip when looking for a group's latest visible message. */
+  private static final int MAX_INVISIBLE = 100;
+
+  /** The most bytes of messages to read for the recent messages of a chat. */
+  private static final int MAX_RECENT_BYTES = 256 << 10;
+
+  /** The same for the responses after the latest message of a channel's admin. */
+  private static final int MAX_RESPONSES_BYTES = 4 << 20;
+
+  private static final int UNREAD_CAP = 1_000;
+
+  /** The most rows to read when counting, since own and control messages don't count. */
+  private static final int MAX_COUNTED = 4_000;
+
+  private static final int MAX_KEPT_COUNTS = 10_000;
+
+  /**
+   * The number of unread messages.
+   *
+   * @param capped whether there may be more
+   * @param last the newest message, null if none was found
+   */
+  record Unread(int count, boolean capped, Preview last) {}
+
+  /** A limit on the work of counting for all conversations of a page. */
+  static final class Budget {
+
+    private static final int BYTES_OF_A_ROW = 512;
+
+    private int rows;
+
+    Budget(int rows) {
+      this.rows = rows;
+    }
+
+    private boolean isExhausted() {
+      return rows <= 0;
+    }
+
+    private void spend(int bytes) {
+      rows -= 1 + bytes / BYTES_OF_A_ROW;
+    }
+  }
+
+  /** A cached count of a chat for a user. It is valid until the chat's recent messages change. */
+  private record Counted(WeakReference<RecentMessages> newest, long position, Unread unread) {
+
+    private boolean holds(RecentMessages now, long positionNow) {
+      return newest.refersTo(now) && position == positionNow;
+    }
+  }
+
+  private final Cache<Bytes, Counted> counted =
+      Caffeine.newBuilder().maximumSize(MAX_KEPT_COUNTS).executor(Runnable::run).build();
+
+  private final Database database;
+  private final GroupRows groups;
+  private final NodeIdCache origins;
+  private final RecentMessagesCache recent;
+
+  ChatSummaries(
+      Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
+    this.database = database;
+    this.groups = groups;
+    this.origins = origins;
+    this.recent = recent;
+  }
+
+  RecentMessages recentInDialog(Hash chat) {
+    return recent.of(chat, id -> readRecent(id, null));
+  }
+
+  RecentMessages recentInGroup(Hash chat) {
+    return recent.of(
+        chat,
+        id -> {
+          Group group = groups.group(id);
+          return group == null ? RecentMessages.EMPTY : readRecent(id, group);
+        });
+  }
+
+  /** Uses a new iterator: an older one could cache the state before a write. */
+  private RecentMessages readRecent(Hash chat, Group group) {
+    Preview last = null;
+    long newest = 0;
+    int bytes = 0;
+    List<RecentMessages.Line> lines = new ArrayList<>(RecentMessages.LINES);
+    byte[] place = place(chat, group);
+    byte[] head = new byte[MessageValue.HEAD];
+    try (RocksIterator messages = database.within(Column.MESSAGES);
+        Visibility visibility = Visibility.withoutResponses(database, group, chat)) {
+      messages.seekForPrev(MessageKeys.end(place));
+      for (int i = 0; messages.isValid(); i++, messages.prev()) {
+        byte[] key = messages.key();
+        if (!Keys.startsWith(key, place)) {
+          break;
+        }
+        // Each announcement may be followed by a response of every member.
+        boolean isInResponses = last == null && group != null && group.takesResponses();
+        boolean isTooFar =
+            isInResponses
+                ? i >= MAX_COUNTED || bytes > MAX_RESPONSES_BYTES
+                : i >= MAX_INVISIBLE || bytes > MAX_RECENT_BYTES;
+        if (isTooFar || lines.size() == RecentMessages.LINES) {
+          return new RecentMessages(last, last == null ? newest : last.hlc(), lines, false);
+        }
+        long hlc = MessageKeys.hlcOf(key);
+        newest = Math.max(newest, hlc);
+        bytes += messages.value(head);
+        if (visibility.allows(key, head)) {
+          last = last == null ? preview(key, messages.value()) : last;
+          lines.add(
+              new RecentMessages.Line(
+                  hlc, MessageValue.author(head), MessageValue.isRegular(head)));
+        }
+      }
+    }
+    return last == null ? RecentMessages.EMPTY : new RecentMessages(last, last.hlc(), lines, true);
+  }
+
+  private Preview preview(byte[] key, byte[] value) {
+    return Preview.of(MessageValue.read(key, value, origins::of));
+  }
+
+  private static byte[] place(Hash chat, Group group) {
+    return group == null ? MessageKeys.dialog(chat) : MessageKeys.group(chat);
+  }
+
+  /**
+   * The position after which messages are unread. Those from before the user joined are not.
+   *
+   * @param since when the user joined, 0 for a dialog
+   */
+  static long unreadAfter(long readPosition, long since) {
+    return Math.max(readPosition, since - 1);
+  }
+
+  /**
+   * Counts the messages after {@code position} that {@code user} has not read.
+   *
+   * @param group null for a dialog
+   */
+  Unread unread(
+      Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
+    if (newest.reaches(position)) {
+      return new Unread(newest.unread(user, position), false, newest.last());
+    }
+    Bytes key = Bytes.of(Keys.readMark(user, chat));
+    Counted before = counted.getIfPresent(key);
+    if (before != null && before.holds(newest, position)) {
+      return before.unread();
+    }
+    Unread unread = count(user, chat, group, newest, position, budget);
+    if (!budget.isExhausted()) {
+      counted.put(key, new Counted(new WeakReference<>(newest), position, unread));
+    }
+    return unread;
+  }
+
+  private Unread count(
+      Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
+    int unread = 0;
+    Preview last = newest.last();
+    boolean capped = false;
+    byte[] place = place(chat, group);
+    byte[] head = new byte[MessageValue.HEAD];
+    try (RocksIterator messages = database.within(Column.MESSAGES);
+        Visibility visibility = Visibility.withoutResponses(database, group, chat)) {
+      // The last read message is shown if messages of non-members hide all others.
+      messages.seek(MessageKeys.at(place, newest.last() == null ? position : position + 1));
+      for (int i = 0; !capped && messages.isValid(); i++, messages.next()) {
+        byte[] key = messages.key();
+        if (!Keys.startsWith(key, place)) {
+          break;
+        }
+        capped = i > MAX_COUNTED || budget.isExhausted();
+        budget.spend(messages.value(head));
+        if (!capped && visibility.allows(key, head)) {
+          last = newest.last() == null ? preview(key, messages.value()) : last;
+          boolean isNew = MessageKeys.hlcOf(key) > position;
+          if (isNew && MessageValue.isRegular(head) && !MessageValue.author(head).equals(user)) {
+            capped = unread == UNREAD_CAP;
+            unread += capped ? 0 : 1;
+          }
+        }
+      }
+    }
+    return new Unread(
+        capped ? Math.max(unread, newest.unread(user, position)) : unread, capped, last);
+  }
+}

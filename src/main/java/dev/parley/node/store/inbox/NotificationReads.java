@@ -1,0 +1,111 @@
+package dev.parley.node.store.inbox;
+
+import dev.parley.node.bus.News;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.inbox.ChatSummaries.Budget;
+import dev.parley.node.store.rows.DirectiveRows;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.NodeIdCache;
+import dev.parley.node.store.rows.ReadPositions;
+import dev.parley.node.store.rows.RecentMessages;
+import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.ReadPosition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides whether news deserves a notification: it must be an invitation or still unread, in a chat
+ * that the user has accepted or that one of the {@link FellowMembers} has begun. The messages of
+ * strangers are never read.
+ */
+public final class NotificationReads {
+
+  /** The most messages to read for one decision. */
+  private static final int MAX_COUNTED = 40_000;
+
+  /**
+   * @param starter the peer of a dialog, or who added the user to a group
+   * @param since when the user joined, 0 for a dialog
+   */
+  private record Chat(News news, boolean accepted, Address starter, long since) {}
+
+  private final Database database;
+  private final GroupRows groups;
+  private final InboxChats inbox;
+  private final Rejoining rejoining;
+  private final FellowMembers fellowMembers;
+  private final ChatSummaries summaries;
+  private final ReadPositions positions;
+
+  public NotificationReads(
+      Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
+    this.database = database;
+    this.groups = groups;
+    this.inbox = new InboxChats(database);
+    this.rejoining = new Rejoining(database, groups);
+    this.fellowMembers = new FellowMembers(database, groups);
+    this.summaries = new ChatSummaries(database, groups, origins, recent);
+    this.positions = new ReadPositions(database);
+  }
+
+  public News.Notices noticesOf(Address user, List<News> news) {
+    List<Chat> chats = chats(user, news);
+    Set<Address> fellows =
+        fellowMembers.among(
+            chats.stream().filter(chat -> !chat.accepted()).map(Chat::starter).toList(), user);
+    Budget budget = new Budget(MAX_COUNTED);
+    return new News.Notices(
+        chats.stream()
+            .filter(chat -> chat.accepted() || fellows.contains(chat.starter()))
+            .filter(
+                chat ->
+                    chat.news().invites() ? beginsMembership(chat) : isUnread(user, chat, budget))
+            .map(chat -> new News.Notice(chat.news(), chat.accepted() ? null : chat.starter()))
+            .toList());
+  }
+
+  /** A later add only changes the user's role. */
+  private static boolean beginsMembership(Chat chat) {
+    return chat.news().hlc() <= chat.since();
+  }
+
+  /** The chats of the news, without groups that the user is no longer in. */
+  private List<Chat> chats(Address user, List<News> news) {
+    List<Chat> chats = new ArrayList<>();
+    for (News one : news) {
+      boolean accepted = inbox.isAccepted(user, one.chat());
+      if (one.inDialog()) {
+        chats.add(new Chat(one, accepted, one.author(), 0));
+        continue;
+      }
+      MemberRow member = groups.member(one.chat(), user);
+      if (member.isMember()) {
+        boolean stillAccepted = accepted && !rejoining.isUnaccepted(user, one.chat());
+        chats.add(new Chat(one, stillAccepted, member.inviter(), member.since()));
+      }
+    }
+    return chats;
+  }
+
+  private boolean isUnread(Address user, Chat chat, Budget budget) {
+    Hash id = chat.news().chat();
+    boolean isDialog = chat.news().inDialog();
+    Group group = isDialog ? null : groups.group(id);
+    RecentMessages recent = isDialog ? summaries.recentInDialog(id) : summaries.recentInGroup(id);
+    ReadPosition read = positions.of(user, id);
+    long after = ChatSummaries.unreadAfter(read == null ? 0 : read.position(), chat.since());
+    return chat.news().hlc() > after
+        && (summaries.unread(user, id, group, recent, after, budget).count() > 0
+            || isErased(chat.news()));
+  }
+
+  /** A browser may show the text in a notification, so it must learn of the delete. */
+  private boolean isErased(News news) {
+    return DirectiveRows.isErased(database, news.id(), news.author(), news.chat());
+  }
+}

@@ -1,0 +1,2 @@
+/** The list of each user's conversations. */
+package dev.parley.node.store.inbox;

@@ -1,0 +1,162 @@
+package dev.parley.node.store.purge;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.group.MemberWrites;
+import dev.parley.node.store.inbox.InboxKeys;
+import dev.parley.node.store.inbox.InboxRows;
+import dev.parley.node.store.purge.Sweep.Row;
+import dev.parley.node.store.rows.AuthorBytes;
+import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.DirectiveRows;
+import dev.parley.node.store.rows.FileRows;
+import dev.parley.node.store.rows.GroupKeys;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.node.store.rows.MessageValue;
+import dev.parley.node.store.rows.NodeIdCache;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.rocksdb.RocksDBException;
+
+/** Deletes the rows of a {@link Sweep} that its purges take, with all that derives from them. */
+final class Eraser {
+
+  private record Taken(Row row, SignedRecord record) {}
+
+  private final Database database;
+  private final Batch batch;
+  private final InboxRows inbox;
+  private final MemberWrites groups;
+  private final Purges.Context context;
+  private final NodeIdCache origins = new NodeIdCache();
+
+  /** Groups whose create is deleted, and whose derived rows a replay is going to delete. */
+  private final Set<Hash> ending = new HashSet<>();
+
+  Eraser(
+      Database database,
+      Batch batch,
+      InboxRows inbox,
+      MemberWrites groups,
+      Purges.Context context) {
+    this.database = database;
+    this.batch = batch;
+    this.inbox = inbox;
+    this.groups = groups;
+    this.context = context;
+  }
+
+  /** Whether deleted groups still have derived rows, such as their title. */
+  boolean waitsForReplays() {
+    ending.removeIf(
+        chat -> database.get(Column.REPLAYS, chat.view()) == null || context.create(chat) != null);
+    return !ending.isEmpty();
+  }
+
+  /**
+   * Returns how many records were deleted.
+   *
+   * @param before takes the records before they are deleted
+   */
+  int erase(List<Row> rows, Purges purges, Consumer<List<SignedRecord>> before)
+      throws RocksDBException {
+    Map<Hash, Taken> byKey = new LinkedHashMap<>();
+    for (Row row : rows) {
+      SignedRecord record = decode(row);
+      if (record != null && purges.takes(record, context)) {
+        // The create goes first, so that no group is seen with only some of its ops.
+        MemberOp create = record instanceof MemberOp op ? context.create(op.chat()) : null;
+        if (create != null && purges.takes(create, context)) {
+          byKey.putIfAbsent(create.key(), new Taken(row, create));
+        }
+        byKey.putIfAbsent(record.key(), new Taken(row, record));
+      } else if (row.column() == Column.USER_INBOX) {
+        forgetIfUnused(row.key(), purges);
+      }
+    }
+    Collection<Taken> taken = byKey.values();
+    before.accept(taken.stream().map(Taken::record).toList());
+    // First, so that no crash can leave deleted records in the files for good.
+    PurgedRows.add(database, taken.size());
+    Set<Hash> chats = new HashSet<>();
+    for (Taken one : taken) {
+      delete(one.row(), one.record(), chats);
+    }
+    batch.write();
+    chats.forEach(batch::forgetMessages);
+    return taken.size();
+  }
+
+  /** The record of a row; null if the row is derived, or damaged. */
+  private SignedRecord decode(Row row) {
+    try {
+      return switch (row.column()) {
+        case MESSAGES -> MessageValue.read(row.key(), row.value(), origins::of);
+        case MEMBERS ->
+            row.key()[GroupKeys.FORM] == GroupKeys.OP ? GroupRows.decode(row.value()) : null;
+        case IDENTITY -> RecordCodec.decode(Domain.IDENTITY, row.value());
+        case READS -> RecordCodec.decode(Domain.READS, row.value());
+        case FILES -> FileRows.decode(row.value());
+        default -> null;
+      };
+    } catch (Malformed damaged) {
+      // `parley verify` reports it. It must not stop the purge.
+      return null;
+    }
+  }
+
+  private void delete(Row row, SignedRecord record, Set<Hash> chats) throws RocksDBException {
+    if (record instanceof MemberOp op) {
+      groups.delete(op);
+      if (op.type() == OpType.CREATE) {
+        groups.forgetGroup(op.chat());
+        ending.add(op.chat());
+      }
+      return;
+    }
+    if (record instanceof Message message) {
+      inbox.leaves(message, row.key());
+      DirectiveRows.remove(batch, message);
+      chats.add(message.chat());
+    }
+    byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
+    if (record instanceof FileRecord && seen != null) {
+      new FileRows(database).delete(batch, record.key(), IndexEntry.of(seen));
+      return;
+    }
+    batch.delete(row.column(), row.key());
+    if (seen != null) {
+      batch.unindex(record.domain(), record.key(), IndexEntry.of(seen));
+    }
+  }
+
+  /** Deletes the mark that a user has accepted a chat, if the user has no record left in it. */
+  private void forgetIfUnused(byte[] key, Purges purges) throws RocksDBException {
+    if (InboxKeys.listOf(key) != InboxKeys.ACCEPTED) {
+      return;
+    }
+    Address user = Keys.address(key, 0);
+    Hash chat = InboxKeys.chatOf(key);
+    if (purges.chats().contains(chat)
+        || purges.takesFrom(user, context) && new AuthorBytes(database).of(user) == 0) {
+      inbox.forgetAccepted(user, chat);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.parley.node.store.purge;
+
+import dev.parley.node.bus.Standing;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.rows.GroupKeys;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRef;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.SignedRecord;
+
+/**
+ * Says which records the purges of one store take now. Any thread may ask; the {@link Purger} keeps
+ * it up to date.
+ */
+public final class PurgeFilter implements Purges.Context {
+
+  private final GroupRows groups;
+  private final RosterRows roster;
+  private volatile Purges counting = Purges.NONE;
+
+  /** The purges whose records may still be stored. */
+  private volatile Purges unswept = Purges.NONE;
+
+  public PurgeFilter(Database database) {
+    groups = new GroupRows(database);
+    roster = new RosterRows(database);
+  }
+
+  void set(Purges counting, Purges unswept) {
+    this.counting = counting;
+    this.unswept = unswept;
+  }
+
+  /** Whether a record must not be stored. */
+  public boolean takes(SignedRecord record) {
+    return counting.takes(record, this);
+  }
+
+  /** Whether a purge names this chat. */
+  public boolean takesChat(Hash chat) {
+    return counting.chats().contains(chat);
+  }
+
+  /** Whether a purge names this file. */
+  public boolean takesFile(FileRef file) {
+    return counting.named().contains(file.purgeId());
+  }
+
+  /** Whether there are purged records that are not deleted yet. */
+  public boolean isHiding() {
+    return !unswept.isEmpty();
+  }
+
+  /** Whether a stored record must not be served, as it only waits for its deletion. */
+  public boolean hides(SignedRecord stored) {
+    return unswept.takes(stored, this);
+  }
+
+  @Override
+  public boolean isStranger(Address key) {
+    return roster.standing(key) == Standing.STRANGER;
+  }
+
+  @Override
+  public MemberOp create(Hash chat) {
+    // Not by the group's row, which may wait for a replay.
+    Hash id = groups.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).findFirst().orElse(null);
+    return id == null ? null : groups.op(chat, id);
+  }
+}

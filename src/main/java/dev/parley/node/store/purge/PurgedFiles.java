@@ -1,0 +1,103 @@
+package dev.parley.node.store.purge;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.FileRef;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.RecordCodec;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Says which files have a record in the {@link UndoFiles}. It reads each part of those once, and
+ * keeps a Bloom filter of each, so the answer may be a wrong yes. Any thread may ask.
+ */
+public final class PurgedFiles {
+
+  private final UndoFiles undo;
+  private final Map<Path, Index> indexes = new HashMap<>();
+
+  public PurgedFiles(UndoFiles undo) {
+    this.undo = undo;
+  }
+
+  /** Blocks on the disk. */
+  public synchronized boolean contains(FileRef ref) throws IOException {
+    List<Path> files = undo.list();
+    indexes.keySet().retainAll(files);
+    for (Path file : files) {
+      Index index = indexes.computeIfAbsent(file, first -> new Index());
+      index.readMore(file);
+      if (index.contains(ref)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The files of one undo file. */
+  private static final class Index {
+
+    /** With 100 000 files, one answer in fifty is a wrong yes. Such a file is only freed later. */
+    private static final int BITS = 1 << 20;
+
+    private final BitSet bits = new BitSet();
+    private long position;
+
+    boolean contains(FileRef ref) {
+      return bits.get(bit(ref, 0)) && bits.get(bit(ref, 1)) && bits.get(bit(ref, 2));
+    }
+
+    private static int bit(FileRef ref, int which) {
+      int fromId = ByteBuffer.wrap(ref.id().view()).getInt(which * Integer.BYTES);
+      return (fromId ^ ref.author().hashCode()) & (BITS - 1);
+    }
+
+    /** Stops where {@link UndoPass} does, and before a record that is still being written. */
+    void readMore(Path file) throws IOException {
+      try (FileChannel channel = FileChannel.open(file)) {
+        DataInputStream in =
+            new DataInputStream(
+                new BufferedInputStream(Channels.newInputStream(channel.position(position))));
+        while (true) {
+          int domain = in.readUnsignedByte();
+          int length = in.readInt();
+          if (length <= 0 || length > Limits.RECORD_BYTES) {
+            return;
+          }
+          byte[] encoded = new byte[length];
+          in.readFully(encoded);
+          if (domain == Domain.FILES.ordinal()) {
+            add(encoded);
+          }
+          position += 1 + Integer.BYTES + length;
+        }
+      } catch (EOFException | NoSuchFileException ended) {
+        // All that is there has been read.
+      }
+    }
+
+    private void add(byte[] encoded) {
+      try {
+        FileRef ref = ((FileRecord) RecordCodec.decode(Domain.FILES, encoded)).ref();
+        for (int which = 0; which < 3; which++) {
+          bits.set(bit(ref, which));
+        }
+      } catch (Malformed damaged) {
+        // An undo cannot restore this record either.
+      }
+    }
+  }
+}

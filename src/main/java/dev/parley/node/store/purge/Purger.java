@@ -1,0 +1,243 @@
+package dev.parley.node.store.purge;
+
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
+import dev.parley.node.store.group.MemberWrites;
+import dev.parley.node.store.inbox.InboxRows;
+import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the store obey the purges that count: it deletes what they take, and restores what they no
+ * longer take. It works in short steps, which its owner schedules. For the writer's thread.
+ */
+public final class Purger {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Purger.class);
+
+  /** After a restore, a join causes another one only when this many times its duration is over. */
+  private static final int RESTORE_REST = 10;
+
+  /** Applies a record as one of another node. */
+  public interface Writer {
+    Outcome apply(SignedRecord record) throws RocksDBException;
+  }
+
+  /**
+   * Where purged records are kept.
+   *
+   * @param signatures verifies a record before it is stored again
+   */
+  public record Undo(UndoFiles files, Predicate<SignedRecord> signatures) {}
+
+  private final Database database;
+  private final Batch batch;
+  private final RosterRows roster;
+  private final PurgeFilter filter;
+  private final Eraser eraser;
+  private final Writer writer;
+  private final Undo undo;
+  private final LongSupplier nowMs;
+
+  private Purges counting = Purges.NONE;
+  private Purges unswept = Purges.NONE;
+  private Swept swept;
+  private Sweep sweep;
+  private long deleted;
+
+  private UndoPass restore;
+  private long restoreBeganMs;
+  private long restedAtMs;
+
+  /** When the next restore is due. One is due at the start, since a crash may have ended one. */
+  private long restoreAtMs;
+
+  /**
+   * @param undo null to keep nothing
+   */
+  public Purger(
+      Database database,
+      Batch batch,
+      InboxRows inbox,
+      MemberWrites groups,
+      PurgeFilter filter,
+      Writer writer,
+      Undo undo,
+      LongSupplier nowMs) {
+    this.database = database;
+    this.batch = batch;
+    this.roster = new RosterRows(database);
+    this.filter = filter;
+    this.eraser = new Eraser(database, batch, inbox, groups, filter);
+    this.writer = writer;
+    this.undo = undo;
+    this.nowMs = nowMs;
+    restoreAtMs = roster.id() == null ? Long.MAX_VALUE : 0;
+    swept = Swept.read(database);
+    rosterChanged();
+  }
+
+  /** Takes over the purges that count now. */
+  public void rosterChanged() {
+    List<MemberOp> ops = roster.purges();
+    if (ops.isEmpty() && counting.isEmpty() && swept.purges().isEmpty()) {
+      return;
+    }
+    Set<Hash> ids = idsOf(ops);
+    if (!ids.containsAll(idsOf(counting.ops()))) {
+      sweep = null;
+      restoreAtMs = 0;
+    } else if (counting.takesStrangers()) {
+      // A stranger may have joined.
+      restoreAtMs = Math.min(restoreAtMs, restedAtMs);
+    }
+    counting = ids.equals(idsOf(counting.ops())) ? counting : new Purges(ops);
+
+    Set<Hash> done = new HashSet<>(swept.purges());
+    done.retainAll(ids);
+    long voidings = roster.voidings();
+    if (voidings != swept.voidings() && counting.takesStrangers()) {
+      // The records of somebody who is a stranger again may be anywhere.
+      done.removeAll(idsOf(ops.stream().filter(op -> op.terms().has(Term.STRANGERS)).toList()));
+      sweep = null;
+    }
+    setSwept(new Swept(done, voidings));
+  }
+
+  private static Set<Hash> idsOf(List<MemberOp> ops) {
+    return ops.stream().map(MemberOp::key).collect(Collectors.toSet());
+  }
+
+  private void setSwept(Swept next) {
+    Swept before = swept;
+    swept = next;
+    unswept =
+        new Purges(
+            counting.ops().stream().filter(op -> !next.purges().contains(op.key())).toList());
+    filter.set(counting, unswept);
+    try {
+      if (!next.equals(before)) {
+        next.write(database);
+      }
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot write: " + e.getMessage(), e);
+    }
+  }
+
+  /** Whether {@link #step} has something to do. */
+  public boolean hasWork() {
+    return !unswept.isEmpty()
+        || restore != null
+        || undo != null && nowMs.getAsLong() >= restoreAtMs;
+  }
+
+  /** Whether a step has something to do, now or after a rest. */
+  public boolean isPending() {
+    return hasWork() || undo != null && restoreAtMs != Long.MAX_VALUE;
+  }
+
+  /** Deletes or restores one slice. The batch must be empty, and is empty afterwards. */
+  public void step() throws RocksDBException, IOException {
+    if (!unswept.isEmpty()) {
+      interruptRestore();
+      sweepSlice();
+    } else if (hasWork()) {
+      restoreSlice();
+    }
+  }
+
+  /** Lets the next step begin its pass again, as it must after a failed one. */
+  public void rewind() {
+    sweep = null;
+    interruptRestore();
+  }
+
+  private void interruptRestore() {
+    if (restore != null) {
+      restore = null;
+      restoreAtMs = 0;
+    }
+  }
+
+  private void sweepSlice() throws RocksDBException {
+    if (eraser.waitsForReplays()) {
+      return;
+    }
+    if (sweep == null) {
+      sweep = new Sweep(database, unswept);
+      if (undo != null) {
+        undo.files().beginSweep();
+      }
+    }
+    if (!sweep.isDone()) {
+      deleted += eraser.erase(sweep.slice(), sweep.purges(), this::save);
+    } else {
+      Set<Hash> done = new HashSet<>(swept.purges());
+      done.addAll(idsOf(sweep.purges().ops()));
+      sweep = null;
+      setSwept(new Swept(done, swept.voidings()));
+      LOG.info("deleted {} purged records", deleted);
+      deleted = 0;
+    }
+  }
+
+  private void save(List<SignedRecord> records) {
+    if (undo != null) {
+      undo.files().save(records);
+    }
+  }
+
+  private void restoreSlice() throws RocksDBException, IOException {
+    if (restore == null) {
+      restore = new UndoPass(database, batch, undo, filter::takes, writer);
+      restoreBeganMs = nowMs.getAsLong();
+      restoreAtMs = Long.MAX_VALUE;
+    }
+    if (!restore.isDone()) {
+      restore.slice();
+    }
+    if (restore.isDone()) {
+      long now = nowMs.getAsLong();
+      restedAtMs = now + RESTORE_REST * (now - restoreBeganMs);
+      restoreAtMs = restore.restoredCreate() ? 0 : restoreAtMs;
+      if (restore.restored() > 0) {
+        LOG.info("restored {} records that no purge takes any more", restore.restored());
+      }
+      restore = null;
+    }
+  }
+
+  /** Deletes the undo files that are too old, or whose space is needed. */
+  public void deleteOldUndo() throws IOException {
+    if (undo != null) {
+      undo.files().deleteDue();
+    }
+  }
+
+  /** Deletes all undo files. */
+  public void deleteUndo() throws IOException {
+    if (undo != null) {
+      undo.files().deleteAll();
+    }
+  }
+
+  /** The size of the undo files. */
+  public long undoBytes() throws IOException {
+    return undo == null ? 0 : undo.files().bytes();
+  }
+}

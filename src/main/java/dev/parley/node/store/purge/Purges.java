@@ -1,0 +1,145 @@
+package dev.parley.node.store.purge;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What some purges take. The answer depends on signed records alone: not on stamps, the time or the
+ * order of arrival. So nodes with the same records delete and refuse the same ones. Immutable.
+ */
+public final class Purges {
+
+  /** What a purge of strangers needs to know of other records. */
+  public interface Context {
+
+    /** Whether the key has no add that counts in the roster. */
+    boolean isStranger(Address key);
+
+    /** The create of a chat; null if it is not stored. */
+    MemberOp create(Hash chat);
+  }
+
+  public static final Purges NONE = new Purges(List.of());
+
+  /** Before every signed time. */
+  private static final long NEVER = Long.MIN_VALUE;
+
+  /**
+   * How long after its signed time a purge of strangers reaches: a hostile node can date records 50
+   * seconds ahead. A newcomer loses nothing by that, since it is no stranger once its join is here.
+   */
+  static final long STRANGERS_AHEAD_MS = 60_000;
+
+  private final List<MemberOp> ops;
+
+  /** The ids of messages, and the purge ids of files. */
+  private final Set<Hash> named = new HashSet<>();
+
+  private final Set<Hash> chats = new HashSet<>();
+
+  /** For each author, the signed time of the latest purge that names it. */
+  private final Map<Address, Long> authors = new HashMap<>();
+
+  private final long strangersUntil;
+
+  /**
+   * @param ops purges that count in the roster
+   */
+  public Purges(List<MemberOp> ops) {
+    this.ops = List.copyOf(ops);
+    long strangers = NEVER;
+    for (MemberOp op : ops) {
+      long signed = op.signed().originTs();
+      named.addAll(op.terms().ids(Term.RECORDS));
+      chats.addAll(op.terms().ids(Term.CHATS));
+      chats.remove(op.chat());
+      op.terms().addresses(Term.AUTHORS).forEach(key -> authors.merge(key, signed, Math::max));
+      if (op.terms().has(Term.STRANGERS)) {
+        strangers = Math.max(strangers, signed + STRANGERS_AHEAD_MS);
+      }
+    }
+    strangersUntil = strangers;
+  }
+
+  public boolean isEmpty() {
+    return ops.isEmpty();
+  }
+
+  public boolean takes(SignedRecord record, Context context) {
+    if (isEmpty()) {
+      return false;
+    }
+    if (record instanceof MemberOp op) {
+      return takesOp(op, context);
+    }
+    if (record instanceof Message message
+        && (named.contains(message.key()) || chats.contains(message.chat()))) {
+      return true;
+    }
+    if (record instanceof FileRecord file
+        && (named.contains(file.ref().purgeId()) || chats.contains(file.chat()))) {
+      return true;
+    }
+    if (record instanceof ReadMark mark && chats.contains(mark.chat())) {
+      return true;
+    }
+    return record.signed().originTs() <= authors.getOrDefault(record.author(), NEVER)
+        || isOfStranger(record, context);
+  }
+
+  /** A group that exists keeps all its ops: without a removal, its target would read again. */
+  private boolean takesOp(MemberOp op, Context context) {
+    if (chats.contains(op.chat())) {
+      return true;
+    }
+    boolean isOfRoster = op.chat().equals(ops.get(0).chat());
+    if (isOfRoster || !isOfStranger(op, context)) {
+      return false;
+    }
+    MemberOp create = op.type() == OpType.CREATE ? op : context.create(op.chat());
+    return create == null || isOfStranger(create, context);
+  }
+
+  /** What was signed later stays, so a later newcomer's join may arrive at any time. */
+  private boolean isOfStranger(SignedRecord record, Context context) {
+    return record.signed().originTs() <= strangersUntil && context.isStranger(record.author());
+  }
+
+  List<MemberOp> ops() {
+    return ops;
+  }
+
+  Set<Hash> named() {
+    return named;
+  }
+
+  Set<Hash> chats() {
+    return chats;
+  }
+
+  boolean takesStrangers() {
+    return strangersUntil != NEVER;
+  }
+
+  /** Whether they take records of this key, in any chat. */
+  boolean takesFrom(Address key, Context context) {
+    return authors.containsKey(key) || takesStrangers() && context.isStranger(key);
+  }
+
+  /** Whether they take records by their author, which can be in any chat. */
+  boolean takesByAuthor() {
+    return takesStrangers() || !authors.isEmpty();
+  }
+}

@@ -1,0 +1,93 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+
+/**
+ * A row of the arrival log: it says that a record was new to the node, and whom it concerns.
+ *
+ * @param number the sequence number of the arrival at this node
+ * @param version distinguishes records that replace each other under one key
+ * @param tag the key by which the arrival is looked up: see {@link Tag}
+ * @param other a second tag, {@link Tag#NONE} if one is enough
+ */
+public record Arrival(long number, Domain domain, Hash key, long version, long tag, long other) {
+
+  /** The version of a message or op whose copy has replaced one with a higher stamp. */
+  static final long RESTAMPED = 1;
+
+  private static final int LENGTH = 1 + Hash.LENGTH + 3 * Long.BYTES;
+
+  /**
+   * The bytes of the record's key in a cursor. They detect a cursor whose number now belongs to
+   * another record, or that is from another database.
+   */
+  private static final int CHECKED_BYTES = 4;
+
+  public static Arrival of(byte[] key, byte[] value) {
+    if (value.length != LENGTH) {
+      throw new Malformed("arrival", "must be " + LENGTH + " bytes");
+    }
+    ByteBuffer in = ByteBuffer.wrap(value);
+    Domain domain = Domain.of(in.get());
+    byte[] id = new byte[Hash.LENGTH];
+    in.get(id);
+    return new Arrival(
+        Keys.longAt(key, 0), domain, Hash.of(id), in.getLong(), in.getLong(), in.getLong());
+  }
+
+  public static byte[] keyOf(long number) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  public byte[] encode() {
+    return ByteBuffer.allocate(LENGTH)
+        .put((byte) domain.ordinal())
+        .put(key.view())
+        .putLong(version)
+        .putLong(tag)
+        .putLong(other)
+        .array();
+  }
+
+  /** Whether {@code record}, now stored under the key, is still the version that arrived. */
+  public boolean isOf(SignedRecord record) {
+    return version == version(record);
+  }
+
+  /** Whether a known message or op has only got a lower stamp. */
+  public boolean isRestamping() {
+    return version == RESTAMPED && (domain == Domain.MESSAGES || domain == Domain.MEMBERS);
+  }
+
+  /** A value that identifies the version of a replaceable record; 0 for messages and ops. */
+  static long version(SignedRecord record) {
+    if (record instanceof ReadMark mark) {
+      return mark.position();
+    }
+    boolean isNeverReplaced = record instanceof Message || record instanceof MemberOp;
+    return isNeverReplaced ? 0 : Keys.longAt(record.digest().view(), 0);
+  }
+
+  /** The position after this arrival, which is this node's part of a client's cursor. */
+  public String cursor() {
+    return number + "-" + HexFormat.of().formatHex(key.view(), 0, CHECKED_BYTES);
+  }
+
+  /** The number in a cursor, negative if the cursor is malformed. */
+  public static long numberIn(String cursor) {
+    int end = cursor.indexOf('-');
+    try {
+      return end < 0 ? -1 : Long.parseLong(cursor, 0, end, 10);
+    } catch (NumberFormatException e) {
+      return -1;
+    }
+  }
+}

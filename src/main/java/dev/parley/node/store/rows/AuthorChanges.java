@@ -1,0 +1,77 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
+import dev.parley.protocol.Address;
+import java.util.HashMap;
+import java.util.Map;
+import org.rocksdb.RocksDBException;
+
+/** How a {@link Batch} changes the bytes that each author stores. */
+final class AuthorChanges {
+
+  private static final byte[] NOTHING = {};
+
+  private final AuthorBytes stored;
+  private Map<Address, Long> changes = new HashMap<>();
+
+  AuthorChanges(Database database) {
+    stored = new AuthorBytes(database);
+  }
+
+  void add(Address author, long bytes) {
+    changes.merge(author, bytes, Long::sum);
+  }
+
+  /** The bytes of an author when the batch is written. */
+  long bytesOf(Address author) {
+    return stored.of(author) + changes.getOrDefault(author, 0L);
+  }
+
+  /** Adds the new sums to the batch, so that they are written atomically with the records. */
+  void addTo(Batch batch) throws RocksDBException {
+    long total = 0;
+    try {
+      for (Map.Entry<Address, Long> change : changes.entrySet()) {
+        total += change.getValue();
+        if (change.getValue() != 0) {
+          change(batch, change.getKey(), change.getValue());
+        }
+      }
+      if (total != 0) {
+        long after = Math.max(0, stored.total() + total);
+        if (after == 0) {
+          batch.delete(Column.AUTHORS, AuthorKeys.TOTAL);
+        } else {
+          batch.put(Column.AUTHORS, AuthorKeys.TOTAL, AuthorKeys.value(after));
+        }
+      }
+    } catch (StoreException damaged) {
+      // A damaged sum must not stop writes. The node warns of the table, and a repair counts again.
+    }
+  }
+
+  private void change(Batch batch, Address author, long change) throws RocksDBException {
+    long before = stored.of(author);
+    long after = Math.max(0, before + change);
+    boolean moves = AuthorKeys.sizeClass(before) != AuthorKeys.sizeClass(after);
+    if (moves && before > 0) {
+      batch.delete(Column.AUTHORS, AuthorKeys.rank(author, before));
+    }
+    if (after == 0) {
+      batch.delete(Column.AUTHORS, AuthorKeys.bytes(author));
+      return;
+    }
+    batch.put(Column.AUTHORS, AuthorKeys.bytes(author), AuthorKeys.value(after));
+    if (moves) {
+      batch.put(Column.AUTHORS, AuthorKeys.rank(author, after), NOTHING);
+    }
+  }
+
+  void clear() {
+    if (!changes.isEmpty()) {
+      // A map that was large once would stay slow to clear and to iterate.
+      changes = new HashMap<>();
+    }
+  }
+}

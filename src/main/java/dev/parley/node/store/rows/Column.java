@@ -1,0 +1,82 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.store.db.DatabaseLayout;
+import dev.parley.node.store.db.DatabaseLayout.Family;
+import dev.parley.node.store.db.Migration;
+import dev.parley.node.store.inbox.InboxKeys;
+import dev.parley.protocol.Domain;
+import java.util.List;
+
+/** The column families, with the length of the key prefix that their bloom filters use. */
+public enum Column implements Family {
+  /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
+  MESSAGES(MessageKeys.PLACE),
+  /** {@code msg_id[32]} to an {@link IndexEntry} with {@link MessageKeys#indexed}. */
+  SEEN_MSG(2),
+  /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */
+  TIMELINE(0),
+  /** {@code chat[32]} of a group to its {@link GroupRow}. */
+  CHATS_META(0),
+  /** Conversations of a user: see {@link InboxKeys}. */
+  USER_INBOX(0),
+  /** Ops of a group, and the rows derived from them: see {@link GroupKeys}. */
+  MEMBERS(32),
+  /** {@code op_id[32]} to an {@link IndexEntry} with {@code chat[32]}. */
+  SEEN_MEMBER(2),
+  /** {@code user[20]} to the encoded record. */
+  IDENTITY(0),
+  /** {@code key[32]} to an {@link IndexEntry} with {@code user[20]}. */
+  SEEN_IDENTITY(2),
+  /** {@code user[20] chat[32]} to the encoded record. */
+  READS(20),
+  /** {@code key[32]} to an {@link IndexEntry} with {@code user[20] chat[32]}. */
+  SEEN_READ(2),
+  /** {@code chat[32]} of groups whose derived rows do not reflect all their ops yet. */
+  REPLAYS(0),
+  /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
+  ARRIVALS(0),
+  /** How many bytes each author stores: see {@link AuthorKeys}. */
+  AUTHORS(0),
+  /** The records of files, encoded: see {@link FileRows}. */
+  FILES(FileRows.PREFIX),
+  /** {@code key[32]} to an {@link IndexEntry} with the key of the row in {@link #FILES}. */
+  SEEN_FILE(2),
+  /** The index of {@code to}, {@code erases} and {@code until}: see {@link DirectiveRows}. */
+  DIRECTIVES(DirectiveRows.PREFIX),
+  /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
+  DIGESTS(0);
+
+  /** The database of the network's records. A new format needs a migration in the last list. */
+  public static final DatabaseLayout LAYOUT =
+      new DatabaseLayout(
+          10,
+          List.of(values()),
+          List.of(new Migration(9, "add the index of directives", rows -> {})));
+
+  private final int prefixLength;
+
+  Column(int prefixLength) {
+    this.prefixLength = prefixLength;
+  }
+
+  @Override
+  public int prefixLength() {
+    return prefixLength;
+  }
+
+  @Override
+  public boolean isRebuiltAtStart() {
+    return this == DIGESTS;
+  }
+
+  /** The column that indexes a domain's records by key. */
+  public static Column seen(Domain domain) {
+    return switch (domain) {
+      case MESSAGES -> SEEN_MSG;
+      case MEMBERS -> SEEN_MEMBER;
+      case IDENTITY -> SEEN_IDENTITY;
+      case READS -> SEEN_READ;
+      case FILES -> SEEN_FILE;
+    };
+  }
+}

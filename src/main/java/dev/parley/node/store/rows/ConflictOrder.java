@@ -1,0 +1,17 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.SignedRecord;
+import java.util.Comparator;
+
+/** Decides which of two copies of a record is kept, the same on all nodes. */
+public final class ConflictOrder {
+
+  /** For equal content: the lower copy by {@code (hlc, origin, sig)}. */
+  public static final Comparator<SignedRecord> ORDER =
+      Comparator.comparingLong(SignedRecord::hlc)
+          .<Bytes>thenComparing(record -> record.signed().origin())
+          .thenComparing(record -> record.signed().signature());
+
+  private ConflictOrder() {}
+}

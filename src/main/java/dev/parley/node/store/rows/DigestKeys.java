@@ -1,0 +1,47 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.sync.Range;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+
+/**
+ * The keys of {@link Column#DIGESTS}. The rows that change most are next to each other, so that a
+ * compaction rewrites few others.
+ */
+final class DigestKeys {
+
+  private static final byte LEAVES = (byte) 0xfd;
+  private static final byte JOURNAL = (byte) 0xff;
+
+  /**
+   * To {@code number[8]} of the first journal entry that the saved trees lack, and {@code count[8]}
+   * of each tree. Without this row, the other rows are incomplete.
+   */
+  static final byte[] HEADER = {(byte) 0xfe};
+
+  private DigestKeys() {}
+
+  /** {@code domain[1] last[40] bits[2]} to the digests of the 16 parts of a block. */
+  static byte[] block(Domain domain, Range block) {
+    return ByteBuffer.allocate(1 + Range.POSITION_LENGTH + Short.BYTES)
+        .put((byte) domain.ordinal())
+        .put(Range.bytes(block.to().subtract(BigInteger.ONE)))
+        .putShort((short) block.partBits())
+        .array();
+  }
+
+  /** To the 256 leaves under an inner node of a Merkle tree. */
+  static byte[] leaves(Domain domain, int parent) {
+    return new byte[] {LEAVES, (byte) domain.ordinal(), (byte) parent};
+  }
+
+  /** To the {@link RecordChange}s of one write. */
+  static byte[] journal(long number) {
+    return ByteBuffer.allocate(1 + Long.BYTES).put(JOURNAL).putLong(number).array();
+  }
+
+  static long journalNumber(byte[] key) {
+    return Keys.longAt(key, 1);
+  }
+}

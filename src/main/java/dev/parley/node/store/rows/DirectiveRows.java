@@ -1,0 +1,108 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.store.db.Database;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Directive;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import java.util.List;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The index of the messages that have a {@link Directive}:
+ *
+ * <pre>
+ * to       00 place[33] addressee[20] hlc[8] msg_id[32]
+ * erases   01 erased_id[32] author[20] chat[32]           to count[8]
+ * until    02 until[8] msg_id[32]
+ * </pre>
+ *
+ * All messages that erase the same one share a row, which counts them. So the check of a new
+ * message is one point lookup. The other rows have no values.
+ */
+public final class DirectiveRows {
+
+  /** The length of the prefix in the bloom filter. It covers a place. */
+  static final int PREFIX = 1 + MessageKeys.PLACE;
+
+  private static final byte TO = 0;
+  private static final byte ERASES = 1;
+
+  /** The first byte of the rows that are sorted by {@code until}. */
+  public static final byte UNTIL = 2;
+
+  private static final byte[] NOTHING = {};
+
+  private DirectiveRows() {}
+
+  /** The keys of all rows of a message. */
+  public static List<byte[]> keysOf(Message message) {
+    Directive directive = message.directive();
+    if (directive.isNone()) {
+      return List.of();
+    }
+    Hash id = message.key();
+    if (directive.isAddressed()) {
+      byte[] place = MessageKeys.place(message);
+      return directive.to().stream()
+          .map(user -> MessageKeys.message(addressedTo(place, user), message.hlc(), id))
+          .toList();
+    }
+    if (directive.until() != 0) {
+      return List.of(MessageKeys.message(new byte[] {UNTIL}, directive.until(), id));
+    }
+    return directive.erases().stream()
+        .map(erased -> erasing(erased, message.author(), message.chat()))
+        .toList();
+  }
+
+  /** Whether a row counts the messages that erase another one. */
+  public static boolean isCount(byte[] key) {
+    return key[0] == ERASES;
+  }
+
+  /** The id of the message that any other row belongs to. */
+  public static Hash idOf(byte[] key) {
+    return Keys.hash(key, key.length - Hash.LENGTH);
+  }
+
+  /** The prefix of the rows of the messages in a place that are addressed to a user. */
+  public static byte[] addressedTo(byte[] place, Address user) {
+    return Keys.join(new byte[] {TO}, place, user.view());
+  }
+
+  private static byte[] erasing(Hash erased, Address author, Hash chat) {
+    return Keys.join(new byte[] {ERASES}, erased.view(), author.view(), chat.view());
+  }
+
+  /** Whether a stored message erases this one. */
+  public static boolean isErased(Database database, Message message) {
+    return message.directive().isErasable()
+        && isErased(database, message.key(), message.author(), message.chat());
+  }
+
+  /** Whether a stored message of this author in this chat names the id in its {@code erases}. */
+  public static boolean isErased(Database database, Hash id, Address author, Hash chat) {
+    return database.get(Column.DIRECTIVES, erasing(id, author, chat)) != null;
+  }
+
+  public static void add(Batch batch, Message message) throws RocksDBException {
+    for (byte[] key : keysOf(message)) {
+      if (isCount(key)) {
+        batch.countErasers(key, 1);
+      } else {
+        batch.put(Column.DIRECTIVES, key, NOTHING);
+      }
+    }
+  }
+
+  public static void remove(Batch batch, Message message) throws RocksDBException {
+    for (byte[] key : keysOf(message)) {
+      if (isCount(key)) {
+        batch.countErasers(key, -1);
+      } else {
+        batch.delete(Column.DIRECTIVES, key);
+      }
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Seniority;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Keys of the members column: {@code chat[32] form[1]}, followed by fields that depend on the form.
+ * Only ops are records. All other rows are derived from them.
+ */
+public final class GroupKeys {
+
+  /** {@code op_id[32]} to the encoded op. */
+  public static final byte OP = 0;
+
+  /** {@code op_id[32]} to the {@link OpPlace} of an op that is listed for clients. */
+  public static final byte PLACE = 1;
+
+  /** {@code missing[32] op_id[32]}: an op that may count waits for a missing ancestor. */
+  public static final byte WAITING = 2;
+
+  /** {@code user[20]} to the {@link MemberRow} of everybody who was ever a member. */
+  public static final byte MEMBER = 3;
+
+  /** {@code user[20] time[8]} to the user's role from then on. */
+  static final byte STANDING = 4;
+
+  /** {@code depth[4] op_id[32]} to an admin, by seniority. */
+  public static final byte ADMIN = 5;
+
+  /** The same for former admins who left and whose ops may still count. */
+  public static final byte LEFT = 6;
+
+  /** {@code number[8]} to the id of an op that matters to clients, in the order of arrival. */
+  public static final byte LISTED = 7;
+
+  /** {@code key[20] op_id[32]} to the {@link LimitedRow} of an invitation or a node. */
+  public static final byte LIMITED = 8;
+
+  /** {@code add_id[32] op_id[32]} of a limited op that counts by this Add, to its target. */
+  static final byte ADDED = 9;
+
+  /** {@code maker[20] key[20] op_id[32]}: an invitation by its author, and by its inviter. */
+  static final byte MADE = 10;
+
+  /** {@code key[20] op_id[32]}: an Add as node that is not revoked. */
+  static final byte NODE = 11;
+
+  /** {@code depth[4] op_id[32]} to the terms of a configure that counts in a roster. */
+  static final byte CONFIGURE = 12;
+
+  /** {@code depth[4] op_id[32]}: a purge that counts in a roster. */
+  static final byte PURGE = 13;
+
+  /** {@code op_id[32]} to the ancestor that the op waits for: the reverse of {@link #WAITING}. */
+  public static final byte BLOCKED = 14;
+
+  /** No further fields, to the last number of {@link #LISTED}. A number is never used twice. */
+  public static final byte LAST_LISTED = 15;
+
+  // In the next four forms each row follows from one op alone, so a replay changes none of them.
+
+  /** {@code op_id[32]}: the Creates. */
+  public static final byte CREATE = 16;
+
+  /** {@code author[20] gives_up[1] op_id[32]}: all other ops. */
+  static final byte AUTHOR = 17;
+
+  /**
+   * {@code named[32] author[20] op_id[32]}: an op that gives up a role, by each op that it names.
+   */
+  static final byte NAMED = 18;
+
+  /** {@code author[20] successor[20] op_id[32]}: a leave that names a successor. */
+  static final byte SUCCESSOR = 19;
+
+  /**
+   * {@code replaced[20] op_id[32]}: an admin's invitation that counts in a roster, and replaces a
+   * key. Unlike the four forms before it, a replay changes these rows.
+   */
+  public static final byte REPLACED = 20;
+
+  public static final int FORM = Hash.LENGTH;
+
+  private static final int BODY = FORM + 1;
+
+  private GroupKeys() {}
+
+  public static byte[] op(Hash chat, Hash id) {
+    return key(chat, OP, Hash.LENGTH).put(id.view()).array();
+  }
+
+  public static byte[] place(Hash chat, Hash id) {
+    return key(chat, PLACE, Hash.LENGTH).put(id.view()).array();
+  }
+
+  public static byte[] waiting(Hash chat, Hash missing, Hash id) {
+    return key(chat, WAITING, 2 * Hash.LENGTH).put(missing.view()).put(id.view()).array();
+  }
+
+  /** The start of the keys of all ops that wait for {@code missing}. */
+  public static byte[] waitingFor(Hash chat, Hash missing) {
+    return key(chat, WAITING, Hash.LENGTH).put(missing.view()).array();
+  }
+
+  public static byte[] member(Hash chat, Address user) {
+    return key(chat, MEMBER, Address.LENGTH).put(user.view()).array();
+  }
+
+  static byte[] standing(Hash chat, Address user, long time) {
+    return key(chat, STANDING, Address.LENGTH + 8).put(user.view()).putLong(time).array();
+  }
+
+  public static byte[] seniority(Hash chat, byte form, Seniority place) {
+    return key(chat, form, 4 + Hash.LENGTH).putInt(place.depth()).put(place.op().view()).array();
+  }
+
+  public static byte[] listed(Hash chat, long number) {
+    return key(chat, LISTED, 8).putLong(number).array();
+  }
+
+  /** The key of a row whose fields are these ids and addresses, or the start of such keys. */
+  public static byte[] of(Hash chat, byte form, Bytes... fields) {
+    ByteBuffer key = key(chat, form, Stream.of(fields).mapToInt(Bytes::length).sum());
+    Stream.of(fields).forEach(field -> key.put(field.view()));
+    return key.array();
+  }
+
+  /** The start of the keys of an author's ops that give up a role. */
+  static byte[] leavesOf(Hash chat, Address author) {
+    return of(chat, AUTHOR, author, flag(true));
+  }
+
+  /** The keys of the rows by which an op is found. Their values are empty. */
+  public static List<byte[]> indexOf(Hash chat, GroupOp op) {
+    if (op.isCreate()) {
+      return List.of(of(chat, CREATE, op.id()));
+    }
+    List<byte[]> keys = new ArrayList<>();
+    keys.add(of(chat, AUTHOR, op.author(), flag(op.isGivingUp()), op.id()));
+    if (op.isGivingUp()) {
+      op.prev().forEach(named -> keys.add(of(chat, NAMED, named, op.author(), op.id())));
+    }
+    if (op.successor() != null) {
+      keys.add(of(chat, SUCCESSOR, op.author(), op.successor(), op.id()));
+    }
+    return keys;
+  }
+
+  private static Bytes flag(boolean isSet) {
+    return Bytes.of(new byte[] {(byte) (isSet ? 1 : 0)});
+  }
+
+  /** The address before the op at the end of a key. */
+  static Address addressOf(byte[] key) {
+    return Keys.address(key, key.length - Hash.LENGTH - Address.LENGTH);
+  }
+
+  public static byte[] prefix(Hash chat, byte form) {
+    return key(chat, form, 0).array();
+  }
+
+  private static ByteBuffer key(Hash chat, byte form, int rest) {
+    return ByteBuffer.allocate(BODY + rest).put(chat.view()).put(form);
+  }
+
+  /** The user in the key of a member or a standing. */
+  public static Address userOf(byte[] key) {
+    return Keys.address(key, BODY);
+  }
+
+  /** The op at the end of a key. */
+  public static Hash opOf(byte[] key) {
+    return Keys.hash(key, key.length - Hash.LENGTH);
+  }
+
+  public static long numberOf(byte[] listedKey) {
+    return Keys.longAt(listedKey, BODY);
+  }
+}

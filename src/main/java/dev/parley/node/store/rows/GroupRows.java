@@ -1,0 +1,341 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.RefusedQuery;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.rocksdb.RocksIterator;
+
+/** Reads the rows of groups: their state, the roles of their users, and their ops. */
+public final class GroupRows {
+
+  private static final byte[] NOTHING = {};
+
+  private final Database database;
+  private final Predicate<Hash> isPurged;
+  private final LongAdder scannedRows = new LongAdder();
+
+  public GroupRows(Database database) {
+    this(database, chat -> false);
+  }
+
+  /** For reads that answer users: a purged group has no rows left that say who was in it. */
+  public GroupRows(Database database, Predicate<Hash> isPurged) {
+    this.database = database;
+    this.isPurged = isPurged;
+  }
+
+  /** How many rows its streams have yielded. */
+  public long scannedRows() {
+    return scannedRows.sum();
+  }
+
+  /** The group, null if it has no Create. */
+  public Group group(Hash chat) {
+    GroupRow row = row(chat);
+    return row == null ? null : row.group();
+  }
+
+  /** The group with its heads, null if it has no Create. */
+  public GroupRow row(Hash chat) {
+    byte[] value = database.get(Column.CHATS_META, chat.view());
+    return value == null ? null : GroupRow.of(value);
+  }
+
+  /** The group, if {@code reader} is a member. A missing group gives the same refusal. */
+  public GroupRow requireMember(Hash chat, Address reader) {
+    GroupRow group = row(chat);
+    if (group == null || !member(chat, reader).isMember()) {
+      throw new RefusedQuery(notMember(chat, reader), "not a member of this group");
+    }
+    return group;
+  }
+
+  /** The refusal for a user who is not in a group. It says whether the user ever was. */
+  public Refusal notMember(Hash chat, Address user) {
+    if (isPurged.test(chat)) {
+      return Refusal.REMOVED;
+    }
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
+    return value == null || MemberRow.isMember(value) ? Refusal.NOT_MEMBER : Refusal.REMOVED;
+  }
+
+  /** Why a user lacks a permission in a chat of this kind now; null if the user has it. */
+  public Refusal refusal(
+      Hash chat, ChatKind kind, Address user, BiPredicate<Group, Role> permission) {
+    Group group = group(chat);
+    Role role = group == null || group.kind() != kind ? null : role(chat, user);
+    if (role == null) {
+      return notMember(chat, user);
+    }
+    return permission.test(group, role) ? null : Refusal.NOT_ADMIN;
+  }
+
+  /** A user's current role, with the grants that it is based on. */
+  public MemberRow member(Hash chat, Address user) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
+    return value == null ? MemberRow.STRANGER : MemberRow.decode(value);
+  }
+
+  /** Everybody who is or was a member. */
+  public Stream<Address> users(Hash chat) {
+    return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
+  }
+
+  /** A user's current role, null for a non-member. It does not decode the grants. */
+  public Role role(Hash chat, Address user) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
+    return value == null ? null : MemberRow.role(value[0]);
+  }
+
+  /** The role at {@code hlc}, null for a non-member. The caller owns the iterator. */
+  static Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
+    byte[] target = GroupKeys.standing(chat, user, hlc);
+    rows.seekForPrev(target);
+    if (!rows.isValid()) {
+      return null;
+    }
+    byte[] key = rows.key();
+    int userEnd = target.length - 8;
+    boolean found =
+        key.length == target.length && Arrays.equals(key, 0, userEnd, target, 0, userEnd);
+    if (!found) {
+      return null;
+    }
+    byte[] value = rows.value();
+    if (value.length != 1) {
+      throw new Malformed("standing", "must be one byte");
+    }
+    return MemberRow.role(value[0]);
+  }
+
+  /** The position of an op, null if it is not listed for clients. */
+  public OpPlace place(Hash chat, Hash op) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
+    return value == null ? null : OpPlace.of(value);
+  }
+
+  /** An op, null if it is not stored. */
+  public MemberOp op(Hash chat, Hash id) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.op(chat, id));
+    return value == null ? null : decode(value);
+  }
+
+  /**
+   * The id of the first group whose id begins with at least 16 given bytes, null if there is none.
+   */
+  public Hash groupStartingWith(Bytes start) {
+    try (RocksIterator rows = database.scan(Column.CHATS_META)) {
+      rows.seek(start.view());
+      return rows.isValid() && Keys.startsWith(rows.key(), start.view())
+          ? Hash.of(rows.key())
+          : null;
+    }
+  }
+
+  /** The ancestor that an op waits for, null if it does not wait. */
+  public Hash awaitedBy(Hash chat, Hash op) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, op));
+    return value == null ? null : Hash.of(value);
+  }
+
+  /** The last number that a listed op has got. */
+  public long lastListed(Hash chat) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.prefix(chat, GroupKeys.LAST_LISTED));
+    return value == null ? 0 : Keys.longAt(value, 0);
+  }
+
+  /** An Add of a key as invitation or node, null if it has none with this id that counts. */
+  public LimitedAdd limited(Hash chat, Address key, Hash add) {
+    byte[] row = GroupKeys.of(chat, GroupKeys.LIMITED, key, add);
+    byte[] value = database.get(Column.MEMBERS, row);
+    return value == null ? null : LimitedRow.decode(row, value);
+  }
+
+  /** The Adds of a key as invitation or node. */
+  public Stream<LimitedAdd> limited(Hash chat, Address key) {
+    return scan(GroupKeys.of(chat, GroupKeys.LIMITED, key), LimitedRow::decode);
+  }
+
+  /**
+   * The Adds of all invitations and nodes by their key, from {@code first} on if it is not null.
+   */
+  public Stream<LimitedAdd> allLimited(Hash chat, Address first) {
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LIMITED);
+    return scan(
+        prefix,
+        first == null ? prefix : GroupKeys.of(chat, GroupKeys.LIMITED, first),
+        LimitedRow::decode);
+  }
+
+  /** The invitations of which a key is the author or the inviter, by their key. */
+  public Stream<LimitedAdd> madeBy(Hash chat, Address maker) {
+    return scan(GroupKeys.of(chat, GroupKeys.MADE, maker), (key, none) -> key)
+        .map(key -> limited(chat, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
+        .filter(Objects::nonNull);
+  }
+
+  /** The limited ops that count by an Add, each with its target. */
+  public Stream<Map.Entry<Hash, Address>> addedBy(Hash chat, Hash add) {
+    return scan(
+        GroupKeys.of(chat, GroupKeys.ADDED, add),
+        (key, target) -> Map.entry(GroupKeys.opOf(key), Address.of(target)));
+  }
+
+  /** The ids of an author's ops, except Creates. */
+  public Stream<Hash> signedBy(Hash chat, Address author) {
+    return ids(GroupKeys.of(chat, GroupKeys.AUTHOR, author));
+  }
+
+  /** The ids of an author's ops that give up a role. */
+  public Stream<Hash> leavesOf(Hash chat, Address author) {
+    return ids(GroupKeys.leavesOf(chat, author));
+  }
+
+  /** The invitation by which a grant counts; null if it is an admin's op. */
+  public LimitedAdd linkOf(Hash chat, Grant grant) {
+    OpPlace place = grant.isAdmin() ? null : place(chat, grant.place().op());
+    return place == null || place.prev().size() != 1
+        ? null
+        : limited(chat, grant.by(), place.prev().get(0));
+  }
+
+  /** The former admins, junior to this place, whose ops may still count. */
+  public Stream<Address> leftAfter(Hash chat, Seniority place) {
+    return scan(
+        GroupKeys.prefix(chat, GroupKeys.LEFT),
+        GroupKeys.seniority(chat, GroupKeys.LEFT, place),
+        (key, user) -> Address.of(user));
+  }
+
+  /** The authors of the ops that give up a role and name this op. */
+  public Stream<Address> leaversNaming(Hash chat, Hash op) {
+    return scan(GroupKeys.of(chat, GroupKeys.NAMED, op), (key, none) -> GroupKeys.addressOf(key));
+  }
+
+  /** Whether a key has an Add that counts, in any role, revoked or not. */
+  public boolean hasAdd(Hash chat, Address key) {
+    return database.get(Column.MEMBERS, GroupKeys.member(chat, key)) != null
+        || limited(chat, key).findAny().isPresent();
+  }
+
+  /** The op ids at the end of the keys that begin with a prefix. */
+  public Stream<Hash> ids(byte[] prefix) {
+    return scan(prefix, (key, value) -> GroupKeys.opOf(key));
+  }
+
+  <T> Stream<T> scan(byte[] prefix, BiFunction<byte[], byte[], T> read) {
+    return scan(prefix, prefix, read);
+  }
+
+  /** Reads the rows with a prefix lazily, a page at a time, so the stream need not be closed. */
+  <T> Stream<T> scan(byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
+    Iterator<T> rows = new PagedRows<>(database, prefix, first, read);
+    return StreamSupport.stream(
+            Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false)
+        .peek(row -> scannedRows.increment());
+  }
+
+  public static MemberOp decode(byte[] op) {
+    return (MemberOp) RecordCodec.decode(Domain.MEMBERS, op);
+  }
+
+  /** All rows that are derived from one user's membership. */
+  public static Map<Bytes, byte[]> rowsOf(Hash chat, Address user, Membership membership) {
+    Map<Bytes, byte[]> rows = new HashMap<>();
+    if (membership.grants().isEmpty()) {
+      return rows;
+    }
+    MemberRow row = MemberRow.of(membership);
+    rows.put(Bytes.of(GroupKeys.member(chat, user)), row.encode());
+    for (Membership.Standing standing : membership.standings()) {
+      byte[] role = {(byte) (standing.role() == null ? -1 : standing.role().ordinal())};
+      rows.put(Bytes.of(GroupKeys.standing(chat, user, standing.from())), role);
+    }
+    if (row.rank() != null) {
+      rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.ADMIN, row.rank())), user.view());
+    }
+    for (Grant grant : membership.grants()) {
+      if (grant.power() && !grant.isOpen()) {
+        rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.LEFT, grant.place())), user.view());
+      }
+    }
+    return rows;
+  }
+
+  /** All rows that are derived from one Add of an invitation or a node. */
+  public static Map<Bytes, byte[]> rowsOf(Hash chat, LimitedAdd add) {
+    Map<Bytes, byte[]> rows = new HashMap<>();
+    rows.put(
+        Bytes.of(GroupKeys.of(chat, GroupKeys.LIMITED, add.key(), add.id())),
+        LimitedRow.encode(add));
+    for (Address maker : add.makers()) {
+      rows.put(Bytes.of(GroupKeys.of(chat, GroupKeys.MADE, maker, add.key(), add.id())), NOTHING);
+    }
+    if (add.role() == Role.NODE && add.isOpen()) {
+      rows.put(Bytes.of(GroupKeys.of(chat, GroupKeys.NODE, add.key(), add.id())), NOTHING);
+    }
+    return rows;
+  }
+
+  /** The rows that an op has because it counts, apart from those of its target. */
+  public static Map<Bytes, byte[]> rowsOf(
+      Hash chat, ChatKind kind, GroupOp op, Seniority place, boolean isLimitedOp) {
+    if (isLimitedOp) {
+      return Map.of(
+          Bytes.of(GroupKeys.of(chat, GroupKeys.ADDED, op.prev().get(0), op.id())),
+          op.target().view());
+    }
+    if (kind != ChatKind.NETWORK || op.terms().isEmpty()) {
+      return Map.of();
+    }
+    if (op.replaces() != null) {
+      return Map.of(
+          Bytes.of(GroupKeys.of(chat, GroupKeys.REPLACED, op.replaces(), op.id())), NOTHING);
+    }
+    return switch (op.type()) {
+      case CONFIGURE ->
+          Map.of(
+              Bytes.of(GroupKeys.seniority(chat, GroupKeys.CONFIGURE, place)),
+              op.terms().bytes().view());
+      case PURGE -> Map.of(Bytes.of(GroupKeys.seniority(chat, GroupKeys.PURGE, place)), NOTHING);
+      default -> Map.of();
+    };
+  }
+
+  /** The rows of an op that waits for a missing ancestor. */
+  public static Map<Bytes, byte[]> rowsOfWaiting(Hash chat, Hash op, Hash missing) {
+    return Map.of(
+        Bytes.of(GroupKeys.waiting(chat, missing, op)),
+        NOTHING,
+        Bytes.of(GroupKeys.of(chat, GroupKeys.BLOCKED, op)),
+        missing.view());
+  }
+}

@@ -1,0 +1,52 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.SignedRecord;
+import java.nio.ByteBuffer;
+
+/**
+ * A value of the {@code seen_*} columns, the index of records by id or key. It has all that is
+ * needed to delete a record without reading it.
+ *
+ * @param place the record's key in its own column, or the beginning of that key
+ * @param bytes what the record counts for its author: see {@link AuthorBytes#sizeOf}
+ */
+public record IndexEntry(byte[] place, Address author, int bytes, long hlc, long fingerprint) {
+
+  private static final int TAIL = Address.LENGTH + Integer.BYTES + 2 * Long.BYTES;
+
+  public static IndexEntry of(SignedRecord record, byte[] place, long fingerprint) {
+    return new IndexEntry(
+        place, record.author(), AuthorBytes.sizeOf(record), record.hlc(), fingerprint);
+  }
+
+  public static IndexEntry of(byte[] value) {
+    int length = value.length - TAIL;
+    if (length < 0) {
+      throw new Malformed("seen", "must be at least %d bytes".formatted(TAIL));
+    }
+    ByteBuffer numbers = ByteBuffer.wrap(value).position(length + Address.LENGTH);
+    return new IndexEntry(
+        Keys.slice(value, 0, length),
+        Keys.address(value, length),
+        numbers.getInt(),
+        numbers.getLong(),
+        numbers.getLong());
+  }
+
+  public byte[] encode() {
+    return ByteBuffer.allocate(place.length + TAIL)
+        .put(place)
+        .put(author.view())
+        .putInt(bytes)
+        .putLong(hlc)
+        .putLong(fingerprint)
+        .array();
+  }
+
+  /** The fingerprint alone, without copying the rest. */
+  static long fingerprint(byte[] value) {
+    return Keys.longAt(value, value.length - 8);
+  }
+}

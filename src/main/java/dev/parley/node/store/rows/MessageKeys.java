@@ -1,0 +1,126 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.bus.MessageRange;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Keys of messages: {@code place[33] hlc[8] msg_id[32]}. The id is in the key, because computing it
+ * by hashing would take much of the CPU time of a page of messages. Dialogs and groups have
+ * separate places, because anyone can sign a message to a "group" with the id of somebody else's
+ * dialog. Addressed messages have places of their own, which lists and inboxes never read.
+ */
+public final class MessageKeys {
+
+  /** The length of a place: kind and chat id. */
+  public static final int PLACE = 1 + Hash.LENGTH;
+
+  private static final int ID = PLACE + Keys.HLC;
+
+  public static final int LENGTH = ID + Hash.LENGTH;
+
+  private static final byte DIALOG = 0;
+  private static final byte GROUP = 1;
+  private static final byte ADDRESSED_IN_DIALOG = 2;
+  private static final byte ADDRESSED_IN_GROUP = 3;
+
+  private MessageKeys() {}
+
+  public static byte[] dialog(Hash chat) {
+    return place(DIALOG, chat);
+  }
+
+  /** The place of a group's or channel's messages. */
+  public static byte[] group(Hash chat) {
+    return place(GROUP, chat);
+  }
+
+  /** The place of a chat's messages that have {@code to}. */
+  public static byte[] addressed(Hash chat, boolean inDialog) {
+    return place(inDialog ? ADDRESSED_IN_DIALOG : ADDRESSED_IN_GROUP, chat);
+  }
+
+  /** All places in which messages with this chat id can be. */
+  public static List<byte[]> places(Hash chat) {
+    return List.of(dialog(chat), group(chat), addressed(chat, true), addressed(chat, false));
+  }
+
+  public static byte[] place(Message message) {
+    boolean inDialog = message.kind() == ChatKind.DM;
+    if (message.directive().isAddressed()) {
+      return addressed(message.chat(), inDialog);
+    }
+    return inDialog ? dialog(message.chat()) : group(message.chat());
+  }
+
+  /**
+   * What the index by id has of a message: its place, and one more byte if it has a directive. So
+   * most messages can be deleted without reading them.
+   */
+  public static byte[] indexed(Message message) {
+    return Arrays.copyOf(place(message), message.directive().isNone() ? PLACE : PLACE + 1);
+  }
+
+  public static boolean hasDirective(IndexEntry seen) {
+    return seen.place().length > PLACE;
+  }
+
+  /** Whether this is the place of the messages that a dialog lists. */
+  public static boolean isDialog(byte[] keyOrPlace) {
+    return keyOrPlace[0] == DIALOG;
+  }
+
+  private static byte[] place(byte kind, Hash chat) {
+    return ByteBuffer.allocate(PLACE).put(kind).put(chat.view()).array();
+  }
+
+  public static byte[] message(byte[] place, long hlc, Hash id) {
+    return ByteBuffer.allocate(place.length + Keys.HLC + Hash.LENGTH)
+        .put(place)
+        .putLong(hlc)
+        .put(id.view())
+        .array();
+  }
+
+  /** A bound before all messages with the timestamp {@code hlc}. */
+  public static byte[] at(byte[] place, long hlc) {
+    return ByteBuffer.allocate(place.length + Keys.HLC).put(place).putLong(hlc).array();
+  }
+
+  /** A bound after all messages. */
+  public static byte[] end(byte[] place) {
+    return at(place, -1L);
+  }
+
+  public static byte[] placeOf(byte[] key) {
+    return Keys.slice(key, 0, PLACE);
+  }
+
+  public static Hash chatOf(byte[] keyOrPlace) {
+    return Keys.hash(keyOrPlace, 1);
+  }
+
+  public static long hlcOf(byte[] key) {
+    return Keys.longAt(key, PLACE);
+  }
+
+  public static Hash idOf(byte[] key) {
+    return Keys.hash(key, ID);
+  }
+
+  /** The part of a key that clients get as a cursor: the stamp and the start of the id. */
+  public static Bytes cursorOf(byte[] key) {
+    return Bytes.of(
+        Keys.slice(key, key.length - Keys.HLC - Hash.LENGTH, MessageRange.CURSOR_LENGTH));
+  }
+
+  /** The key of a known message. */
+  public static byte[] of(Hash id, IndexEntry seen) {
+    return message(placeOf(seen.place()), seen.hlc(), id);
+  }
+}

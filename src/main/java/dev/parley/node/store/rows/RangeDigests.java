@@ -1,0 +1,166 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The range digests of one domain: rows on the disk, and in memory the positions that have changed
+ * since the rows were saved. Any thread may read; only the writer's thread changes them.
+ */
+public final class RangeDigests {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RangeDigests.class);
+
+  private static final Range ROOT = Range.ALL.block();
+
+  /** Rows are written in batches of about this size. */
+  private static final int BATCH_BYTES = 1 << 20;
+
+  private final Database database;
+  private final Domain domain;
+
+  /** Replaced, not cleared: a reader that has read an old row still sees its changes. */
+  private volatile NavigableSet<BigInteger> changed = new ConcurrentSkipListSet<>();
+
+  RangeDigests(Database database, Domain domain) {
+    this.database = database;
+    this.domain = domain;
+  }
+
+  /** The digest of each range. */
+  public List<RangeDigest> of(List<Range> ranges) {
+    try (DigestWalk walk =
+        new DigestWalk(database, domain, this::row, changed, (block, row) -> {})) {
+      return ranges.stream().map(walk::digest).toList();
+    }
+  }
+
+  private byte[] row(Range block) {
+    try {
+      byte[] row = database.get(Column.DIGESTS, DigestKeys.block(domain, block));
+      return DigestWalk.isRow(row) ? row : null;
+    } catch (StoreException damaged) {
+      // The database has noted the damage, and the next start rebuilds the rows.
+      return null;
+    }
+  }
+
+  /** Notes that a record was added or removed. */
+  void changed(BigInteger position) {
+    changed.add(position);
+  }
+
+  /** Notes that the saved rows reflect all changes. */
+  private void markSaved() {
+    changed = new ConcurrentSkipListSet<>();
+  }
+
+  /**
+   * Brings the saved rows up to date.
+   *
+   * @param records the number of records in the store
+   */
+  void save(long records) throws RocksDBException {
+    if (!changed.isEmpty()) {
+      write(records, row -> {});
+      markSaved();
+    }
+  }
+
+  /**
+   * Computes all rows from the timeline, after the old ones were deleted.
+   *
+   * @param progress takes numbers of records that are done
+   */
+  void rebuild(long records, LongConsumer progress) throws RocksDBException {
+    write(records, row -> progress.accept(DigestWalk.inLeaves(row)));
+  }
+
+  private void write(long records, Consumer<byte[]> onRow) throws RocksDBException {
+    try (WriteBatch rows = new WriteBatch();
+        DigestWalk walk =
+            new DigestWalk(
+                database,
+                domain,
+                this::row,
+                changed,
+                (block, row) -> {
+                  add(rows, block, row, records);
+                  onRow.accept(row);
+                })) {
+      try {
+        walk.digest(ROOT);
+      } catch (StoreException e) {
+        // The rows say which parts are unknown, so only queries for these parts fail.
+        LOG.debug("some digests of {} cannot be computed: {}", domain.kind(), e.getMessage());
+      } catch (WriteFailure e) {
+        throw e.failure;
+      }
+      database.write(rows, records);
+    }
+  }
+
+  private void add(WriteBatch rows, Range block, byte[] row, long records) {
+    byte[] key = DigestKeys.block(domain, block);
+    try {
+      if (row == null) {
+        rows.delete(database.handle(Column.DIGESTS), key);
+      } else {
+        rows.put(database.handle(Column.DIGESTS), key, row);
+      }
+      if (rows.getDataSize() > BATCH_BYTES) {
+        database.write(rows, records);
+        rows.clear();
+      }
+    } catch (RocksDBException e) {
+      throw new WriteFailure(e);
+    }
+  }
+
+  /**
+   * Computes all digests from the timeline alone, and reports the rows that lead to another one.
+   */
+  void verify(BiConsumer<byte[], String> disagreement) {
+    BiConsumer<Range, byte[]> check =
+        (block, row) -> {
+          if (!of(block.split()).equals(DigestWalk.parts(row))) {
+            disagreement.accept(DigestKeys.block(domain, block), "differs from the records");
+          }
+        };
+    try (DigestWalk walk =
+        new DigestWalk(
+            database, domain, DigestWalk.Rows.NONE, Collections.emptyNavigableSet(), check)) {
+      if (!walk.digest(ROOT).equals(of(List.of(ROOT)).get(0))) {
+        disagreement.accept(
+            DigestKeys.block(domain, ROOT), "leads to another digest than the records");
+      }
+    }
+  }
+
+  /** Carries a failed write out of a walk. */
+  private static final class WriteFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final RocksDBException failure;
+
+    WriteFailure(RocksDBException failure) {
+      super(failure);
+      this.failure = failure;
+    }
+  }
+}

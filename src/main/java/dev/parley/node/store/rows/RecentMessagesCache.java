@@ -1,0 +1,60 @@
+package dev.parley.node.store.rows;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.parley.node.bus.Preview;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedRecord;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A cache of the recent messages of chats, since an inbox needs those of hundreds of chats, from
+ * everywhere on the disk. The writer invalidates entries before it answers, so readers see every
+ * acknowledged message.
+ */
+public final class RecentMessagesCache {
+
+  private static final int MAX_BYTES = 16 << 20;
+
+  /** The approximate size of an entry without the content of its last message. */
+  private static final int ENTRY_BYTES = 1_600;
+
+  private final Cache<Hash, RecentMessages> cache =
+      Caffeine.newBuilder()
+          .maximumWeight(MAX_BYTES)
+          .weigher((Hash chat, RecentMessages messages) -> weight(messages.last()))
+          .executor(Runnable::run)
+          .build();
+
+  /** The recent messages of {@code chat}, read if they are not cached. */
+  public RecentMessages of(Hash chat, Function<Hash, RecentMessages> read) {
+    // A concurrent write waits with its invalidation until the entry is stored.
+    return cache.get(chat, read);
+  }
+
+  /** The recent messages of {@code chat}, null if they are not cached. */
+  public RecentMessages ifKnown(Hash chat) {
+    return cache.getIfPresent(chat);
+  }
+
+  void forget(List<SignedRecord> written) {
+    for (SignedRecord record : written) {
+      if (record instanceof Message message) {
+        cache.invalidate(message.chat());
+      } else if (record instanceof MemberOp op) {
+        cache.invalidate(op.chat());
+      }
+    }
+  }
+
+  public void forget(Hash chat) {
+    cache.invalidate(chat);
+  }
+
+  private static int weight(Preview last) {
+    return ENTRY_BYTES + (last == null ? 0 : last.contentBytes());
+  }
+}

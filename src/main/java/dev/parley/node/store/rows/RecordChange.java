@@ -1,0 +1,41 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A record that was added to the store or removed from it, as trees and digests need to know it.
+ */
+public record RecordChange(Domain domain, byte[] key, long hlc, long fingerprint, boolean added) {
+
+  private static final int LENGTH = 2 + Hash.LENGTH + 2 * Long.BYTES;
+
+  /** {@code domain[1] key[32] hlc[8] fingerprint[8] added[1]} of each change. */
+  static byte[] encode(List<RecordChange> changes) {
+    ByteBuffer out = ByteBuffer.allocate(LENGTH * changes.size());
+    for (RecordChange change : changes) {
+      out.put((byte) change.domain.ordinal()).put(change.key);
+      out.putLong(change.hlc).putLong(change.fingerprint).put((byte) (change.added ? 1 : 0));
+    }
+    return out.array();
+  }
+
+  static List<RecordChange> decode(byte[] encoded) {
+    if (encoded.length % LENGTH != 0) {
+      throw new Malformed("journal", "must consist of changes of %d bytes".formatted(LENGTH));
+    }
+    List<RecordChange> changes = new ArrayList<>(encoded.length / LENGTH);
+    ByteBuffer in = ByteBuffer.wrap(encoded);
+    while (in.hasRemaining()) {
+      Domain domain = Domain.of(in.get());
+      byte[] key = new byte[Hash.LENGTH];
+      in.get(key);
+      changes.add(new RecordChange(domain, key, in.getLong(), in.getLong(), in.get() != 0));
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,130 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.store.db.Database;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Membership;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Reads which keys of the roster are retired, and which have followed them. The rules are in the
+ * documentation of the protocol, under "A lost or stolen key".
+ */
+public final class RetiredKeys {
+  private final GroupRows groups;
+  private final Hash roster;
+
+  public RetiredKeys(Database database) {
+    this.groups = new GroupRows(database);
+    this.roster = database.options().network();
+  }
+
+  public boolean contains(Address key) {
+    return retiredBy(key) != null;
+  }
+
+  /** Whether a key is out whatever joins it has: it is retired, or has left, or was removed. */
+  public boolean isLockedOut(Address key) {
+    return roster != null && groups.member(roster, key).hasLostRole() && !isHeldByAdmin(key)
+        || contains(key);
+  }
+
+  /** An op that retires a key; null if it is not retired. */
+  public Hash retiredBy(Address key) {
+    if (roster == null) {
+      return null;
+    }
+    Hash leave = first(GroupKeys.of(roster, GroupKeys.SUCCESSOR, key));
+    if (leave != null) {
+      return leave;
+    }
+    Hash invitation = first(GroupKeys.of(roster, GroupKeys.REPLACED, key));
+    return invitation == null || isHeldByAdmin(key) ? null : invitation;
+  }
+
+  /** Whether an admin's invitation replaces the key. */
+  public boolean isReplaced(Address key) {
+    return first(GroupKeys.of(roster, GroupKeys.REPLACED, key)) != null;
+  }
+
+  private Hash first(byte[] prefix) {
+    return groups.ids(prefix).findFirst().orElse(null);
+  }
+
+  private boolean isHeldByAdmin(Address key) {
+    MemberRow row = groups.member(roster, key);
+    if (row.membership() == null) {
+      return row.isAdmin()
+          || row.isMember() && groups.limited(roster, row.by()).findAny().isEmpty();
+    }
+    return row.membership().grants().stream()
+        .anyMatch(grant -> grant.isOpen() && groups.linkOf(roster, grant) == null);
+  }
+
+  /** A key's leaves with a successor: one for each of the first two successors. */
+  public List<Hash> leavesOf(Address key) {
+    byte[] prefix = GroupKeys.of(roster, GroupKeys.SUCCESSOR, key);
+    byte[] one = firstKey(prefix, prefix);
+    if (one == null) {
+      return List.of();
+    }
+    byte[] other = firstKey(prefix, behind(one, prefix.length + Address.LENGTH));
+    return Stream.of(one, other).filter(Objects::nonNull).map(GroupKeys::opOf).toList();
+  }
+
+  /** The next key that has named a successor, from the start if {@code after} is null. */
+  public Address nextLeaver(Address after) {
+    byte[] prefix = GroupKeys.prefix(roster, GroupKeys.SUCCESSOR);
+    byte[] from = after == null ? prefix : GroupKeys.of(roster, GroupKeys.SUCCESSOR, after);
+    byte[] row = firstKey(prefix, after == null ? from : behind(from, from.length));
+    return row == null ? null : GroupKeys.userOf(row);
+  }
+
+  private byte[] firstKey(byte[] prefix, byte[] from) {
+    return groups.scan(prefix, from, (key, none) -> key).findFirst().orElse(null);
+  }
+
+  /** A position after all rows that begin with the first bytes of a key. */
+  private static byte[] behind(byte[] key, int length) {
+    byte[] behind = Arrays.copyOf(key, length + Address.LENGTH + Hash.LENGTH + 1);
+    Arrays.fill(behind, length, behind.length, (byte) 0xff);
+    return behind;
+  }
+
+  /** The add by which a key first came in; null if there is none, or too many for a row. */
+  public Grant firstGrant(Address key) {
+    Membership its = groups.member(roster, key).membership();
+    return its == null
+        ? null
+        : its.grants().stream().min(Comparator.comparingLong(Grant::from)).orElse(null);
+  }
+
+  /** The key as whose successor a key came in; null if there is none. */
+  public Address predecessor(Address key) {
+    Grant first = firstGrant(key);
+    if (first == null) {
+      return null;
+    }
+    LimitedAdd link = groups.linkOf(roster, first);
+    Address old = link == null ? first.by() : link.maker();
+    return first(GroupKeys.of(roster, GroupKeys.SUCCESSOR, old, key)) == null ? null : old;
+  }
+
+  /** The earlier keys of the same person, latest first. */
+  public List<Address> predecessors(Address key) {
+    return roster == null
+        ? List.of()
+        : Stream.iterate(predecessor(key), Objects::nonNull, this::predecessor)
+            .limit(Limits.KEY_CHANGES)
+            .distinct()
+            .filter(earlier -> !earlier.equals(key))
+            .toList();
+  }
+}

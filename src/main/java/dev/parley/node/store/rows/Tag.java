@@ -1,0 +1,56 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+
+/**
+ * Creates tags, the 64-bit keys by which arrivals are looked up: two bits for the kind of tag, then
+ * the first 62 bits of an id. Two ids may share a tag, so the record itself decides whom it
+ * concerns.
+ */
+public final class Tag {
+
+  public static final long NONE = 0;
+
+  private static final int ID_BITS = 62;
+
+  private static final long USER = 0;
+  private static final long GROUP = 1;
+  private static final long READS = 2;
+  private static final long IDENTITY = 3;
+
+  private Tag() {}
+
+  /** The tag for one user's events, such as dialog messages and changes of the user's role. */
+  public static long user(Address user) {
+    return of(USER, user);
+  }
+
+  /** The messages and ops of a group. For a roster: its ops, and all identities. */
+  public static long group(Hash chat) {
+    return of(GROUP, chat);
+  }
+
+  /** The read positions in a group. */
+  public static long reads(Hash chat) {
+    return of(READS, chat);
+  }
+
+  /**
+   * The identity of a user, for dialog partners and fellow members at a node that is not private.
+   */
+  public static long identity(Address user) {
+    return of(IDENTITY, user);
+  }
+
+  private static long of(long purpose, Bytes id) {
+    return purpose << ID_BITS | Keys.longAt(id.view(), 0) >>> Long.SIZE - ID_BITS;
+  }
+
+  /** The tag of the group whose read positions have this tag; {@link #NONE} for other tags. */
+  @SuppressWarnings("XorPower") // XOR is meant.
+  public static long groupOfReads(long tag) {
+    return tag >>> ID_BITS == READS ? tag ^ (READS ^ GROUP) << ID_BITS : NONE;
+  }
+}

@@ -1,2 +1,0 @@
-/** What all commands share: arguments, the terminal, output, errors and logging. */
-package dev.parley.shell;

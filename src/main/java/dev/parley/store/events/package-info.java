@@ -1,2 +1,0 @@
-/** The feed of events that concern a user, live and from a cursor on. */
-package dev.parley.store.events;

@@ -1,2 +1,0 @@
-/** The members of groups, derived from the signed ops of each group. */
-package dev.parley.store.group;

@@ -1,2 +1,0 @@
-/** The list of each user's conversations. */
-package dev.parley.store.inbox;

@@ -1,2 +1,0 @@
-/** Deletes and refuses what the purges of a private network take, and can undo that. */
-package dev.parley.store.purge;

@@ -1,2 +1,0 @@
-/** The layout of records on disk: column families, keys, values, write batches and digests. */
-package dev.parley.store.rows;

@@ -1,0 +1,138 @@
+package dev.parley.client.chat;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ApiNode;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.network.LinkRefusedException;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an application does with a chat client, through the stable API alone. */
+class ApplicationTest {
+
+  @TempDir private Path directory;
+
+  private Vertx vertx;
+  private ApiNode node;
+
+  @BeforeEach
+  void start() {
+    vertx = Vertx.vertx();
+    node = ApiNode.start(directory.resolve("data"));
+  }
+
+  @AfterEach
+  void stop() {
+    await(vertx.close());
+    node.close();
+  }
+
+  private ChatClient client(SigningKey key, ChatStorage storage) {
+    return ChatClient.create(vertx, ClientOptions.of(node.url(), key), storage);
+  }
+
+  private ChatClient newUser(SigningKey key) {
+    ChatClient chat = client(key, ChatStorage.inMemory());
+    await(chat.publishKey());
+    return chat;
+  }
+
+  private static Recipient to(ChatClient user) {
+    return new Recipient.Peer(user.address());
+  }
+
+  private static ChatMessage newest(ChatClient reader, Recipient chat) {
+    return await(reader.messages(chat, MessageFilter.latest(1))).page().messages().get(0);
+  }
+
+  private static void write(ChatClient sender, ChatClient reader, String text) {
+    await(sender.send(to(reader), Outgoing.of(text).withConcern(WriteConcern.COMMITTED)));
+  }
+
+  @Test
+  void a_device_without_the_secret_does_not_replace_a_published_key() {
+    SigningKey key = SigningKey.random();
+    ChatClient first = newUser(key);
+    ChatClient second = client(key, ChatStorage.inMemory());
+
+    assertThatThrownBy(() -> await(second.publishKey()))
+        .hasCauseInstanceOf(MissingKeysException.class);
+
+    await(first.publishKey());
+    ChatClient friend = newUser(SigningKey.random());
+    write(friend, first, "still readable");
+    assertThat(newest(first, to(friend)).text()).isEqualTo("still readable");
+  }
+
+  @Test
+  void a_copy_of_a_created_key_file_reads_the_messages() throws IOException {
+    Path file = directory.resolve("bot.json");
+    Account created = Account.create(file, "try".toCharArray());
+    Path copy = Files.copy(file, directory.resolve("copy.json"));
+    ChatClient bot = client(created.key(), created.storage());
+    await(bot.publishKey());
+    ChatClient friend = newUser(SigningKey.random());
+    write(friend, bot, "hello");
+
+    Account opened = Account.open(copy, "try"::toCharArray);
+
+    assertThat(newest(client(opened.key(), opened.storage()), to(friend)).text())
+        .isEqualTo("hello");
+    assertThatThrownBy(() -> Account.create(file, "try".toCharArray()))
+        .isInstanceOf(FileAlreadyExistsException.class);
+  }
+
+  @Test
+  void an_application_sends_its_own_kind_of_message_encrypted() {
+    ChatClient alice = newUser(SigningKey.random());
+    ChatClient bob = newUser(SigningKey.random());
+    Content move = new Content.Unknown(Draft.control(200, Bytes.of(new byte[] {4, 2})));
+
+    await(alice.send(to(bob), move));
+
+    ChatMessage message = newest(bob, to(alice));
+    assertThat(message.content()).isEqualTo(move);
+    assertThat(message.isEncrypted()).isTrue();
+  }
+
+  @Test
+  void a_link_lets_people_in_until_its_maker_revokes_it() {
+    ChatClient admin = newUser(SigningKey.random());
+    ChatClient early = newUser(SigningKey.random());
+    ChatClient late = newUser(SigningKey.random());
+    Hash group = await(admin.groups().create(ChatKind.GROUP, "Rowing")).chat();
+    JoinLink link = await(admin.invite(group, 5, Duration.ofDays(1)));
+
+    assertThat(await(early.join(link))).contains(new Recipient.Group(group));
+    assertThatThrownBy(() -> await(early.revoke(group, link))).hasCauseInstanceOf(Malformed.class);
+    await(admin.revoke(group, link));
+
+    assertThatThrownBy(() -> await(late.join(link))).hasCauseInstanceOf(LinkRefusedException.class);
+    assertThat(await(admin.group(group)).members())
+        .containsOnlyKeys(admin.address(), early.address());
+  }
+}

@@ -1,0 +1,152 @@
+package dev.parley.client.chat;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.LiveEvent;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chatters.Events;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.store.TestStorage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A device is a replica: it loses nothing when a node or its own program does. */
+@Tag("slow")
+class ReplicaTest {
+  @TempDir private Path directory;
+  private Chatters all;
+  private User ada;
+  private User ben;
+
+  @BeforeEach
+  void start() {
+    all = new Chatters(directory);
+    ada = all.user();
+    ben = all.user();
+    ada.says(ben.dialog, "hello");
+  }
+
+  @AfterEach
+  void stop() {
+    all.close();
+  }
+
+  private void copyWhileStopped(String from, String to) throws IOException {
+    all.node.close();
+    Path source = directory.resolve(from);
+    if (Files.exists(directory.resolve(to))) {
+      Files.move(directory.resolve(to), directory.resolve("lost"));
+    }
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(
+            file,
+            directory.resolve(to).resolve(source.relativize(file)),
+            StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+    all.node = all.node.startAgain();
+  }
+
+  private static List<String> texts(ChatClient reader, Recipient with) {
+    return await(reader.messages(with, MessageFilter.latest(9))).page().messages().stream()
+        .map(ChatMessage::text)
+        .toList();
+  }
+
+  @Test
+  void after_a_restore_the_author_hands_back_a_group_and_her_messages() throws IOException {
+    copyWhileStopped("node", "backup");
+    Recipient crew = ada.createsGroup(ben);
+    ada.says(crew, "in the group");
+    ada.says(ben.dialog, "in the dialog");
+    copyWhileStopped("backup", "node");
+    assertThat(texts(ben.withoutHistory(), ada.dialog)).containsExactly("hello");
+
+    await(ada.start(ada.storage).fetchAll());
+
+    assertThat(texts(ben.withoutHistory(), ada.dialog)).containsExactly("in the dialog", "hello");
+    assertThat(texts(ben.withoutHistory(), crew)).containsExactly("in the group");
+  }
+
+  @Test
+  void a_bot_whose_cursor_is_void_gets_what_it_has_missed_and_nothing_twice() throws Exception {
+    copyWhileStopped("node", "backup");
+    ChatClient bot = ben.start(ben.storage);
+    Events before = new Events(bot);
+    ada.says(ben.dialog, "seen");
+    String cursor = before.next(ChatEvent.Received.class).cursor();
+    await(bot.close());
+    copyWhileStopped("backup", "node");
+    ada.says(ben.dialog, "missed");
+
+    Events after = new Events(ben.start(ben.storage), cursor);
+
+    assertThat(after.nextMessage().text()).isEqualTo("missed");
+    await(ada.chat.fetchAll());
+    ada.says(ben.dialog, "live");
+    assertThat(after.nextMessage().text()).isEqualTo("live");
+  }
+
+  @Test
+  void a_bot_gets_what_was_written_while_its_disk_was_full() throws Exception {
+    Events events = new Events(ben.chat);
+    TestStorage.fillDisk(ben.storage);
+
+    ada.says(ben.dialog, "long ".repeat(1_500));
+    LiveEvent outage = events.next(ChatEvent.Other.class).event();
+    while (!(outage instanceof LiveEvent.Interrupted it && it.reason().contains("disk is full"))) {
+      outage = events.next(ChatEvent.Other.class).event();
+    }
+    TestStorage.freeDisk(ben.storage);
+
+    assertThat(events.nextMessage().text()).startsWith("long");
+  }
+
+  @Test
+  void what_was_written_offline_is_sent_once_though_two_programs_find_it() {
+    all.node.close();
+    ExecutorService thread = Executors.newSingleThreadExecutor();
+    try {
+      ChatModel first = model(thread);
+      thread.execute(
+          () ->
+              Stream.of("one", "two")
+                  .forEach(text -> first.send(first.chats().with(ben.dialog), Outgoing.of(text))));
+      await().until(() -> TestStorage.dump(ada.storage).contains("\"text\":\"two\""));
+      await(thread.submit(first::stop));
+      await(first.client.close());
+      all.node = all.node.startAgain();
+
+      List<ChatModel> next = List.of(model(thread), model(thread));
+      await().until(() -> ada.storage.document("outbox").read().isEmpty());
+      next.forEach(model -> await(thread.submit(model::stop)));
+    } finally {
+      thread.shutdown();
+    }
+
+    await()
+        .untilAsserted(
+            () -> assertThat(texts(ben.chat, ada.dialog)).containsExactly("two", "one", "hello"));
+  }
+
+  private ChatModel model(ExecutorService thread) {
+    ChatModel model =
+        new ChatModel(ada.start(ada.storage), thread, new ChatModel.Listener() {}, true);
+    thread.execute(model::start);
+    return model;
+  }
+}

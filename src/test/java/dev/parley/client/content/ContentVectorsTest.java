@@ -1,0 +1,89 @@
+package dev.parley.client.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.base.Emoji;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The examples of content that the web client's tests read too. */
+class ContentVectorsTest {
+
+  private static JsonNode vectors() throws IOException {
+    try (InputStream in = ContentVectorsTest.class.getResourceAsStream("/vectors/content.json")) {
+      return new ObjectMapper().readTree(in);
+    }
+  }
+
+  static Stream<JsonNode> messages() throws IOException {
+    return StreamSupport.stream(vectors().get("messages").spliterator(), false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("messages")
+  void content_is_read_and_written_as_the_example_says(JsonNode vector) {
+    Bytes control = Bytes.of(HexFormat.of().parseHex(vector.get("control").asText()));
+    Draft fields = new Draft(vector.get("text").asText(), vector.get("type").asInt(), control);
+
+    Content content = Content.of(fields);
+
+    assertThat(content.type().name()).isEqualToIgnoringCase(vector.get("is").asText());
+    if (content instanceof Content.Text text) {
+      assertThat(text.text()).isEqualTo(fields.text());
+      assertThat(text.replyTo() == null ? "" : text.replyTo().toHex())
+          .isEqualTo(vector.path("reply_to").asText());
+      assertThat(text.files().isEmpty() ? "" : text.files().get(0).name())
+          .isEqualTo(vector.path("file").asText());
+      assertMarkup(text.markup(), vector);
+      assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());
+      assertThat(text.forwarded()).isEqualTo(vector.has("forwarded"));
+      JsonNode previous = vector.get("previous");
+      assertThat(text.previous())
+          .isEqualTo(
+              previous == null
+                  ? null
+                  : new Content.Previous(
+                      Hash.parse(previous.get(0).asText()), previous.get(1).asLong()));
+    } else if (content instanceof Content.Edit edit) {
+      assertMarkup(edit.markup(), vector);
+    } else if (content instanceof Content.Timer timer) {
+      assertThat(timer.duration().toSeconds()).isEqualTo(vector.path("timer").asLong());
+    } else if (content instanceof Content.Moved moved) {
+      assertThat(moved.text()).endsWith(vector.get("to").asText());
+    }
+    List<Hash> targets = new ArrayList<>();
+    vector.path("targets").forEach(id -> targets.add(Hash.parse(id.asText())));
+    assertThat(content.targets()).isEqualTo(targets);
+    if (vector.get("written").asBoolean()) {
+      assertThat(content.toDraft()).isEqualTo(fields);
+    }
+  }
+
+  private static void assertMarkup(Markup markup, JsonNode vector) {
+    List<Mention> mentions = new ArrayList<>();
+    for (JsonNode one : vector.path("mentions")) {
+      mentions.add(
+          new Mention(one.get(0).asInt(), one.get(1).asInt(), Address.parse(one.get(2).asText())));
+    }
+    assertThat(markup).isEqualTo(new Markup(vector.has("markdown"), mentions));
+  }
+
+  @Test
+  void one_emoji_is_recognized_by_its_form() throws IOException {
+    assertThat(vectors().get("emoji")).isNotEmpty().allMatch(one -> Emoji.isOne(one.asText()));
+    assertThat(vectors().get("not_emoji")).isNotEmpty().noneMatch(one -> Emoji.isOne(one.asText()));
+  }
+}

@@ -1,0 +1,178 @@
+package dev.parley.neighbours.demos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.Copy;
+import dev.parley.neighbours.demos.server.SocketLimits;
+import dev.parley.neighbours.demos.server.SocketOptions;
+import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
+import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions.Network;
+import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.InvalidSetting;
+import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeRole;
+import dev.parley.node.ParleyOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The roles and settings that Demos adds to those of a node. */
+class DemosSettingsTest {
+
+  @TempDir private Path directory;
+
+  private ParleyOptions load(String toml) throws IOException {
+    Path file = Files.writeString(directory.resolve("node.toml"), toml);
+    return NodeConfig.load(file, Map.of(), Map.of()).options();
+  }
+
+  @Test
+  void every_setting_of_the_signaling_server_is_read() throws IOException {
+    ParleyOptions options =
+        load(
+            """
+            roles = ["demos-signaling"]
+            [demos.signaling]
+            host = "::1"
+            port = 30
+            trust_forwarded_for = true
+            register_mode = "strict"
+            offline_keys = false
+            offline_limit = 32
+            bridge = true
+            message_limit = "33KiB"
+            connections = 34
+            connections_per_ip = 35
+            arriving_limit = "36KiB"
+            unsent_limit = "37KiB"
+            connection_rate = 38
+            ip_rate = 39
+            ping_after = "40s"
+            """);
+
+    assertThat(options.roles()).isEmpty();
+    assertThat(options.extensions())
+        .containsExactly(DemosServerOptions.NONE.withSignaling(everySignalingSetting()));
+  }
+
+  private static SignalingServerOptions everySignalingSetting() {
+    SocketLimits limits =
+        Copy.with(
+            SocketLimits.DEFAULT.withMessageBytes(33 << 10).withSockets(34, 35),
+            "arrivingBytes",
+            36 << 10,
+            "unsentBytes",
+            37 << 10,
+            "unsentPerSocket",
+            37 << 10,
+            "socketRate",
+            38,
+            "ipRate",
+            39,
+            "silence",
+            Duration.ofSeconds(40),
+            "pongTimeout",
+            SocketLimits.DEFAULT.pongTimeout(),
+            "arrival",
+            SocketLimits.DEFAULT.arrival());
+    return new SignalingServerOptions(
+        new SocketOptions("::1", 30, true, limits),
+        SignalingServerOptions.RegisterMode.STRICT,
+        false,
+        32,
+        true);
+  }
+
+  @Test
+  void the_shipped_settings_are_the_defaults_of_embedded_servers() {
+    Map<String, String> flags =
+        Map.of("roles", "store,demos-l2ps,demos-signaling", "demos.l2ps.networks", "one");
+    ParleyOptions options = NodeConfig.load(NodeConfig.DEFAULT_FILE, Map.of(), flags).options();
+
+    assertThat(options.roles()).containsExactly(NodeRole.STORE);
+    assertThat(options.extensions())
+        .containsExactly(
+            DemosServerOptions.NONE
+                .withSignaling(SignalingServerOptions.DEFAULT)
+                .withL2ps(
+                    Copy.with(
+                        L2psServerOptions.DEFAULT,
+                        "networks",
+                        List.of(new Network("one", Set.of())))));
+  }
+
+  @Test
+  void json_has_the_same_roles_and_settings() throws IOException {
+    JsonObject json =
+        JsonObject.of(
+            "roles",
+            JsonArray.of("demos-signaling"),
+            "demos",
+            JsonObject.of("signaling", JsonObject.of("port", 30)));
+
+    assertThat(ParleyOptions.fromJson(json).extensions())
+        .isNotEmpty()
+        .isEqualTo(load("roles = ['demos-signaling']\ndemos.signaling.port = 30").extensions());
+  }
+
+  @Test
+  void settings_without_a_role_start_no_server() throws IOException {
+    assertThat(load("[demos.signaling]\nport = 1").extensions()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "roles = ['demos-l2ps']|demos.l2ps.networks must name a network for the role demos-l2ps",
+        "roles = ['demos-signaling', 'http']|must contain store",
+        "roles = ['cook']|must be one of store, http, p2p, demos-signaling, demos-l2ps",
+        "roles = []|must name at least one of store, http, p2p, demos-signaling, demos-l2ps",
+        "demos.signaling.prot = 1|did you mean demos.signaling.port?",
+      })
+  void wrong_roles_and_names_are_explained(String toml, String error) {
+    assertThatThrownBy(() -> load(toml))
+        .isInstanceOf(InvalidSetting.class)
+        .hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "DEMOS_SIGNALING_HOST|``",
+        "DEMOS_SIGNALING_PORT|65535",
+        "DEMOS_SIGNALING_REGISTER_MODE|some",
+        "DEMOS_SIGNALING_MESSAGE_LIMIT|17MiB",
+        "DEMOS_SIGNALING_CONNECTIONS|0",
+        "DEMOS_SIGNALING_PING_AFTER|2h",
+        "DEMOS_L2PS_PORT|65535",
+        "DEMOS_L2PS_NETWORKS|a network",
+        "DEMOS_L2PS_MEMBERS|nowhere:00",
+        "DEMOS_L2PS_REGISTRATIONS_PER_MINUTE|-1",
+        "DEMOS_MAIL_KEEP_DAYS|0",
+        "DEMOS_MAIL_RECIPIENT_LIMIT|0",
+      })
+  void a_wrong_value_is_reported_even_without_the_role(String name, String value) {
+    String variable = "PARLEY_" + name;
+    String setting = name.toLowerCase(Locale.ROOT).replaceFirst("_", ".").replaceFirst("_", ".");
+
+    assertThatThrownBy(() -> NodeConfig.load(null, Map.of(variable, value), Map.of()))
+        .isInstanceOf(InvalidSetting.class)
+        .hasMessageStartingWith(setting + " = " + value + " (" + variable + ") must ");
+  }
+}

@@ -1,0 +1,54 @@
+package dev.parley.node.http;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.http.server.HttpLimits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** One machine takes all places for streams, and then neither reads nor closes them. */
+class HalfOpenStreamsAttackTest {
+
+  private static final int CONNECTIONS = 40;
+  private static final int PLACES = CONNECTIONS * 3 / 4;
+
+  private final TestNode node =
+      TestNode.with(
+          new FaultyStore(),
+          TestNode.options()
+              .withLimits(HttpLimits.defaults().withConnections(CONNECTIONS, CONNECTIONS)));
+  private final FakeFeed feed = node.feed();
+  private final List<TestStream> abandoned = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    abandoned.forEach(TestStream::close);
+    node.close();
+  }
+
+  @Test
+  void abandoned_streams_are_evicted_for_other_clients() throws IOException {
+    for (int i = 0; i < PLACES; i++) {
+      assertThat(attack().next().kind()).isEqualTo("ready");
+    }
+    assertThat(attack().head()).startsWith("HTTP/1.1 429");
+
+    TestUser alice = new TestUser(node);
+    try (TestStream honest = TestStream.open(alice, null)) {
+      assertThat(honest.next().kind()).isEqualTo("ready");
+      assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
+      assertThat(abandoned.get(0).next().data().getString("reason")).isEqualTo("limit");
+      await().until(() -> feed.live() == PLACES);
+    }
+  }
+
+  private TestStream attack() throws IOException {
+    TestStream stream = TestStream.openFrom("127.0.0.2", new TestUser(node));
+    abandoned.add(stream);
+    return stream;
+  }
+}

@@ -1,0 +1,280 @@
+package dev.parley.node.http;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.node.BlockedLoops;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.BusCodec;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Outcomes;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FilesVerticle;
+import dev.parley.node.http.monitor.NodeDescription;
+import dev.parley.node.http.network.EntranceOptions;
+import dev.parley.node.http.network.JoinListener;
+import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.pool.Pool;
+import dev.parley.node.http.server.PeerAcceptor;
+import dev.parley.node.http.server.RateLimit;
+import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedRecord;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
+import io.vertx.ext.web.Router;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** An HTTP server on a free port, with a real store or a faulty one. */
+public final class TestNode implements AutoCloseable {
+
+  public final NodeId id;
+  public final SigningKey key;
+
+  /** Is told of joins. */
+  public final PrometheusMeterRegistry meters =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+  /** The newest op that was made for each group. */
+  public final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
+
+  /** How much later than the machine's the clock of the HTTP side is. */
+  public final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
+
+  private final OperatorOptions operators;
+  private final Vertx vertx;
+  private InstantSource time = InstantSource.system();
+  private BlockedLoops loops;
+  private Store store;
+  private FileDirectory files;
+  private String filesDeployment;
+  private HttpService server;
+  private String baseUrl;
+  private HttpClient client = TestUser.HTTP;
+
+  private TestNode(OperatorOptions operators) {
+    PrivateKey own = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
+    id = NodeId.of(own.peerId().bytes());
+    key = SigningKey.of(own.secret());
+    this.operators = operators;
+    vertx = Vertx.vertx(BlockedLoops.options());
+    BusCodec.registerAll(vertx.eventBus());
+  }
+
+  /** A node that keeps records in {@code directory}. */
+  public static TestNode withStore(Path directory) {
+    return withStore(directory, options());
+  }
+
+  public static TestNode withStore(Path directory, HttpOptions options) {
+    return withStore(directory, options, OperatorOptions.NONE);
+  }
+
+  public static TestNode withStore(Path directory, HttpOptions options, OperatorOptions operators) {
+    return withStore(StoreOptions.at(directory), options, operators);
+  }
+
+  public static TestNode withStore(
+      StoreOptions store, HttpOptions options, OperatorOptions operators) {
+    return withStore(store, options, operators, InstantSource.system());
+  }
+
+  /** A node whose store and HTTP side go by this clock. */
+  public static TestNode withStore(
+      StoreOptions store, HttpOptions options, OperatorOptions operators, InstantSource time) {
+    TestNode node = new TestNode(operators);
+    node.time = time;
+    node.store = Store.open(store, time);
+    await(node.store.deploy(node.vertx, node.addresses()));
+    node.files = FileDirectory.in(store.directory());
+    FilesVerticle files = FilesVerticle.of(node.addresses(), node.files, node.store, store);
+    node.filesDeployment = await(node.vertx.deployVerticle(files));
+    node.open(options);
+    return node;
+  }
+
+  /** A node before a store that does what a test tells it to. */
+  public static TestNode with(FaultyStore store, HttpOptions options) {
+    return with(store, options, OperatorOptions.NONE);
+  }
+
+  public static TestNode with(FaultyStore store, HttpOptions options, OperatorOptions operators) {
+    TestNode node = new TestNode(operators);
+    store.serve(node.vertx, node.addresses());
+    node.open(options);
+    return node;
+  }
+
+  /** Two instances on a free port, without limits on how often a test may call. */
+  public static HttpOptions options() {
+    return HttpOptions.defaults()
+        .listenOn("127.0.0.1", 0)
+        .withInstances(2)
+        .withRates(RateLimit.OFF, RateLimit.OFF);
+  }
+
+  /** The same, with a listener for the metrics. */
+  public static HttpOptions optionsWithMetrics() {
+    return options().withOperations(new HttpOptions.OperationsListener("127.0.0.1", 0));
+  }
+
+  public int port() {
+    return server.port();
+  }
+
+  public int operationsPort() {
+    return server.operationsPort();
+  }
+
+  /** A request to the listener for the metrics. */
+  public HttpRequest.Builder operations(String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operationsPort() + path));
+  }
+
+  public TestUser.Reply metrics() {
+    return TestUser.exchange(operations("/metrics").build());
+  }
+
+  public String url(String pathAndQuery) {
+    return (baseUrl == null ? "http://127.0.0.1:" + port() : baseUrl) + pathAndQuery;
+  }
+
+  /** A router for the server of an application. */
+  public Router router() {
+    return server.router();
+  }
+
+  /** Lets users call the server of an application. */
+  public void servedAt(String url) {
+    baseUrl = url;
+  }
+
+  /** Lets users call with another client, such as one that trusts the node's certificate. */
+  public void servedAt(String url, HttpClient by) {
+    baseUrl = url;
+    client = by;
+  }
+
+  HttpClient client() {
+    return client;
+  }
+
+  public int httpsPort() {
+    return server.httpsPort();
+  }
+
+  public Certificates certificates() {
+    return server.certificates();
+  }
+
+  void closeServer() {
+    await(server.close());
+  }
+
+  /** The code for the first operator. */
+  public String operatorCode() {
+    return server.operatorCode();
+  }
+
+  /** A peer-to-peer side beside it. */
+  public FakeNetwork network() {
+    return FakeNetwork.on(vertx, addresses());
+  }
+
+  /** Answers operators' commands in place of a peer-to-peer side. */
+  public void peers(Handler<Message<PeerCommand>> answer) {
+    await(vertx.eventBus().consumer(addresses().peers(), answer).completion());
+  }
+
+  /** An event feed beside it. */
+  public FakeFeed feed() {
+    return FakeFeed.on(vertx, addresses());
+  }
+
+  /** Stores records as if clients had sent them, and waits until they are stored. */
+  public void store(List<SignedRecord> records) {
+    store(records, Submission.Source.LOCAL);
+  }
+
+  public void store(List<SignedRecord> records, Submission.Source source) {
+    Submission submission = new Submission(records, source, false);
+    Outcomes outcomes =
+        await(vertx.eventBus().<Outcomes>request(addresses().writer(), submission)).body();
+    assertThat(outcomes.outcomes()).allMatch(outcome -> outcome.status() == Outcome.Status.STORED);
+  }
+
+  /** Where the bytes of files are. */
+  public FileDirectory files() {
+    return files;
+  }
+
+  public Vertx vertx() {
+    return vertx;
+  }
+
+  Addresses addresses() {
+    return Addresses.of(id);
+  }
+
+  private void open(HttpOptions options) {
+    warmUp();
+    server = serve(options, meters);
+    loops = BlockedLoops.watchWork(vertx);
+  }
+
+  private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
+    NodeDescription node = new NodeDescription(id, "test", Map.of());
+    InstantSource clock = () -> time.instant().plus(later.get());
+    EntranceOptions entrance =
+        new EntranceOptions(key, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
+    return await(HttpService.open(vertx, options, node, operators, entrance, clock, registry));
+  }
+
+  /** With the first requests, event loops load the classes that they run. */
+  private void warmUp() {
+    PrometheusMeterRegistry unread = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    server = serve(options(), unread);
+    TestUser first = new TestUser(this);
+    String path = "/dialogs/" + first.address() + "/messages";
+    for (int i = 0; i < 3; i++) {
+      first.get("/identity/" + first.address());
+      first.post(path, "{\"text\":\"forged\"}", first.requestHeaders("POST", path, "", first.ts));
+      first.call("GET", "/nothing", null, Map.of());
+    }
+    await(server.close());
+  }
+
+  /** Stops, and fails if an event loop was blocked meanwhile. */
+  @Override
+  public void close() {
+    await(server.close());
+    if (store != null) {
+      await(vertx.undeploy(filesDeployment));
+      await(store.undeploy(vertx));
+      store.close();
+    }
+    await(vertx.close());
+    loops.requireNone();
+  }
+}

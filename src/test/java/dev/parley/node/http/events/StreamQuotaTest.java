@@ -1,0 +1,65 @@
+package dev.parley.node.http.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.node.http.events.StreamQuota.Slot;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.RandomRecords;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StreamQuotaTest {
+
+  private final RandomRecords random = new RandomRecords(1);
+  private final List<Object> lost = new ArrayList<>();
+
+  /** Of 16 connections, 12 may be streams. */
+  private final StreamQuota quota =
+      new StreamQuota(EventStreamLimits.defaults().withCounts(2, 8), 16);
+
+  private Slot take(Object ip) {
+    return quota.take(ip, random.address(), reason -> lost.add(ip));
+  }
+
+  @Test
+  void the_limit_per_user_applies_across_addresses() {
+    Address alice = random.address();
+    Slot first = quota.take("1", alice, reason -> {});
+    quota.take("2", alice, reason -> {});
+
+    assertThatThrownBy(() -> quota.take("3", alice, reason -> {})).hasMessageContaining("address");
+
+    quota.free(first);
+    quota.free(first);
+    quota.take("3", alice, reason -> {});
+    assertThatThrownBy(() -> quota.take("3", alice, reason -> {})).isInstanceOf(HttpError.class);
+  }
+
+  @Test
+  void the_limit_per_ip_address_applies_across_users() {
+    for (int i = 0; i < 8; i++) {
+      take("1");
+    }
+
+    assertThatThrownBy(() -> take("1")).hasMessageContaining("IP address");
+    take("2");
+    assertThat(quota.size()).isEqualTo(9);
+  }
+
+  @Test
+  void at_the_total_limit_the_ip_address_with_the_most_streams_loses_one() {
+    for (int i = 0; i < 8; i++) {
+      take("greedy");
+    }
+    for (int i = 0; i < 11; i++) {
+      take("other " + i);
+    }
+
+    assertThatThrownBy(() -> take("one more")).hasMessageContaining("node");
+    assertThat(lost).containsOnly("greedy").hasSize(7);
+    assertThat(quota.size()).isEqualTo(12);
+  }
+}

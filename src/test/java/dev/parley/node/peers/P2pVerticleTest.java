@@ -1,0 +1,111 @@
+package dev.parley.node.peers;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.Author;
+import dev.parley.node.NodeRole;
+import dev.parley.node.Parley;
+import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Outcomes;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.deployment.DeploymentContext;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verticles that exchange records with peers, started and stopped one by one. */
+@Tag("slow")
+@ExtendWith(VertxExtension.class)
+class P2pVerticleTest {
+
+  private static final String GOSSIP = "java:dev.parley.node.replication.gossip.GossipVerticle";
+  private static final String SYNC = "java:dev.parley.node.replication.sync.SyncVerticle";
+  private static final long MINUTE = 60_000;
+
+  @TempDir private Path directory;
+
+  private Vertx vertx;
+  private TestNetwork network;
+  private Parley writer;
+  private Parley reader;
+
+  @BeforeEach
+  void start(Vertx vertx) {
+    this.vertx = vertx;
+    network = TestNetwork.empty(vertx, directory);
+    writer = node("writer");
+  }
+
+  private Parley node(String name) {
+    return network.addNode(
+        name, options -> options.withRoles(Set.of(NodeRole.STORE, NodeRole.P2P)));
+  }
+
+  private Stream<DeploymentContext> deployed(String verticle) {
+    return ((VertxInternal) vertx)
+        .deploymentManager().deployments().stream()
+            .filter(one -> one.deployment().identifier().equals(verticle));
+  }
+
+  private void undeploy(String verticle) {
+    await(vertx.undeploy(deployed(verticle).findFirst().orElseThrow().id()));
+  }
+
+  private Message write(Source source, long age) {
+    Author alice = new Author(1, writer.peerId());
+    Message message =
+        alice.message(
+            new Author(2, writer.peerId()).address(), "hi", System.currentTimeMillis() - age);
+    Message written = source == Source.LOCAL ? message : Author.stamped(message);
+    Submission submission = new Submission(List.of(written), source, false);
+    await(vertx.eventBus().<Outcomes>request(writer.addresses().writer(), submission));
+    return message;
+  }
+
+  @Test
+  void sync_brings_records_while_the_gossip_verticle_is_stopped() {
+    undeploy(GOSSIP);
+    reader = node("reader");
+    write(Source.REPLICA, MINUTE);
+    network.converged();
+    assertThat(readerHasAny()).isTrue();
+  }
+
+  @Test
+  void gossip_brings_records_while_the_sync_verticles_are_stopped() {
+    undeploy(SYNC);
+    reader = node("reader");
+    undeploy(SYNC);
+    await().until(() -> write(Source.LOCAL, 0) != null && readerHasAny());
+  }
+
+  private boolean readerHasAny() {
+    Future<io.vertx.core.eventbus.Message<SyncAnswer.Roots>> roots =
+        vertx.eventBus().request(reader.addresses().reader(), new SyncQuery.Roots());
+    return await(roots).body().counts().get(Domain.MESSAGES.ordinal()) > 0;
+  }
+
+  @Test
+  void a_node_that_closes_stops_its_verticles() {
+    assertThat(deployed(GOSSIP)).hasSize(1);
+    assertThat(deployed(SYNC)).hasSize(1);
+    await(writer.close());
+    assertThat(vertx.deploymentIDs()).isEmpty();
+  }
+}

@@ -1,0 +1,233 @@
+package dev.parley.node.peers;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.parley.Copy;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.Author;
+import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeRole;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.network.NetworkQuery;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.bus.network.PeerDifferences;
+import dev.parley.node.bus.network.PeerDifferences.DayCounts;
+import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
+import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Domain;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What operators ask of the peer-to-peer side, with real nodes. */
+@Tag("slow")
+class PeerCommandsTest {
+
+  private static final String STRANGER = "16Uiu2HAmLhLvBoYaoZfaMUKuibM6ac163GwKY74c5kiSLg5KvLpY";
+
+  private static final String OTHER = "16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW";
+
+  private final Vertx vertx = Vertx.vertx();
+  @TempDir private Path directory;
+
+  @AfterEach
+  void stop() {
+    await(vertx.close());
+  }
+
+  @Test
+  void an_added_peer_is_dialled_at_once_and_after_a_restart() {
+    Parley one = node("one");
+    Parley other = node("other");
+    String address = other.peerAddresses().get(0);
+    assertThat(this.<String>ask(one, new PeerCommand.AddBootstrap(address)))
+        .isEqualTo(other.peerId().toString());
+    untilConnected(one, 1);
+    assertThat(state(one).discovery().bootstrap())
+        .allMatch(peer -> peer.connected() && !peer.fixed());
+    await(one.close());
+    Parley again = node("one");
+    untilConnected(again, 1);
+    ask(again, new PeerCommand.RemoveBootstrap(other.peerId().toString()));
+    assertThat(state(again).discovery().bootstrap()).isEmpty();
+  }
+
+  @Test
+  void an_unreachable_added_peer_shows_the_reason() {
+    Parley one = node("one");
+    ask(one, new PeerCommand.AddBootstrap("/ip4/127.0.0.1/tcp/1/p2p/" + STRANGER));
+    ask(one, new PeerCommand.AddBootstrap("/dns4/localhost/tcp/1/p2p/" + OTHER));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(state(one).discovery().bootstrap())
+                    .extracting(NetworkState.Bootstrap::failure)
+                    .containsExactly("refused", "other"));
+  }
+
+  @Test
+  void a_blocked_peer_is_disconnected_and_stays_away() {
+    Parley one = node("one");
+    Parley other = node("other");
+    String peer = other.peerId().toString();
+    ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().get(0)));
+    untilConnected(one, 1);
+    ask(one, new PeerCommand.Block(peer));
+    untilConnected(one, 0);
+    await(one.close());
+    Parley again = node("one");
+    assertThat(state(again).discovery().blocked())
+        .containsExactly(new NetworkState.Blocked(peer, false));
+    await().until(() -> state(again).discovery().bootstrap().get(0).failure().equals("denied"));
+    ask(again, new PeerCommand.Unblock(peer));
+    untilConnected(again, 1);
+  }
+
+  @Test
+  void a_comparison_names_the_days_and_records_that_differ() {
+    long hourAgo = System.currentTimeMillis() - 3_600_000;
+    Parley one = nodeThatStoresNoMore("one", hourAgo, 1);
+    Parley other = nodeThatStoresNoMore("other", hourAgo, 2, 3);
+    ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().get(0)));
+    untilConnected(one, 1);
+
+    PeerDifferences found = ask(one, new PeerCommand.Compare(other.peerId().toString()));
+
+    assertThat(found.complete()).isTrue();
+    assertThat(found.domains()).hasSameSizeAs(Domain.values());
+    DayCounts day = new DayCounts((int) Duration.ofMillis(hourAgo).toDays(), 1, 2);
+    assertThat(found.domains().get(0))
+        .isEqualTo(new DomainDifference(Domain.MESSAGES, 1, 2, List.of(day)));
+    assertThat(found.records())
+        .extracting(RecordDifference::here, RecordDifference::there)
+        .containsExactlyInAnyOrder(tuple(true, false), tuple(false, true), tuple(false, true));
+  }
+
+  @Test
+  void impossible_commands_give_an_error() {
+    Parley one = node("one");
+    assertRefused(one, new PeerCommand.Compare(STRANGER), Refused.UNKNOWN);
+    assertRefused(one, new PeerCommand.Compare("x"), Refused.INVALID);
+    assertRefused(one, new PeerCommand.AddBootstrap("/ip4/1.2.3.4/tcp/1"), Refused.INVALID);
+    assertRefused(one, new PeerCommand.Block(one.peerId().toString()), Refused.INVALID);
+    assertRefused(one, new PeerCommand.AddBootstrap(one.peerAddresses().get(0)), Refused.INVALID);
+  }
+
+  @Test
+  void a_local_node_adds_no_peer_on_another_machine() {
+    Parley one = node(options("one", network()));
+    PeerCommand add = new PeerCommand.AddBootstrap("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
+
+    assertRefused(one, add, Refused.INVALID);
+  }
+
+  @Test
+  void a_local_node_does_not_dial_a_peer_that_was_added_while_it_was_open() {
+    Parley open = node(options("one", network()).withAccess(Access.OPEN));
+    ask(open, new PeerCommand.AddBootstrap("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER));
+    await(open.close());
+
+    Parley local = node(options("one", network()).withAccess(Access.LOCAL));
+
+    await().until(() -> state(local).discovery().bootstrap().get(0).failure().equals("denied"));
+  }
+
+  @Test
+  void peers_from_the_settings_cannot_be_removed() {
+    Multiaddr named = Multiaddr.parse("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
+    Parley one =
+        node(
+            options("one", Copy.with(network(), "bootstrap", List.of(named)))
+                .withAccess(Access.OPEN));
+    assertRefused(one, new PeerCommand.RemoveBootstrap(STRANGER), Refused.IN_SETTINGS);
+    NetworkOptions denying =
+        network().withRules(network().rules().withDeniedPeers(List.of(named.peer())));
+    Parley other = node(options("other", denying));
+    assertRefused(other, new PeerCommand.Unblock(STRANGER), Refused.IN_SETTINGS);
+  }
+
+  private void assertRefused(Parley node, PeerCommand command, Refused why) {
+    Future<Message<Object>> answer = send(node, command);
+    await().until(answer::isComplete);
+    assertThat(answer.cause()).isInstanceOf(ReplyException.class);
+    assertThat(((ReplyException) answer.cause()).failureCode()).isEqualTo(why.ordinal());
+  }
+
+  private Future<Message<Object>> send(Parley node, PeerCommand command) {
+    return vertx.eventBus().request(node.addresses().peers(), command);
+  }
+
+  @SuppressWarnings("unchecked")
+  private <T> T ask(Parley node, PeerCommand command) {
+    return (T) await(send(node, command)).body();
+  }
+
+  private NetworkState state(Parley node) {
+    return await(
+            vertx.eventBus().<NetworkState>request(node.addresses().network(), new NetworkQuery()))
+        .body();
+  }
+
+  private void untilConnected(Parley node, int peers) {
+    await().until(() -> state(node).peers().size() == peers);
+  }
+
+  /** A node with one message of each author. It refuses all further writes, also those of sync. */
+  private Parley nodeThatStoresNoMore(String name, long time, int... authors) {
+    Parley node = node(name);
+    for (int author : authors) {
+      write(node, author, time);
+    }
+    await(node.close());
+    ParleyOptions options = options(name, network());
+    return node(options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
+  }
+
+  private void write(Parley node, int author, long time) {
+    Author alice = new Author(author, node.peerId());
+    dev.parley.protocol.Message message =
+        Author.stamped(alice.message(new Author(9, node.peerId()).address(), "hi", time));
+    Submission submission = new Submission(List.of(message), Submission.Source.REPLICA, false);
+    await(vertx.eventBus().request(node.addresses().writer(), submission));
+  }
+
+  private static NetworkOptions network() {
+    return Copy.with(
+            NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))),
+            "kademlia",
+            false)
+        .withRememberPeers(false);
+  }
+
+  private ParleyOptions options(String name, NetworkOptions network) {
+    return ParleyOptions.at(directory.resolve(name))
+        .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
+        .withHttp(HttpOptions.defaults())
+        .withNetwork(Copy.with(network, "syncInterval", Duration.ofHours(1)));
+  }
+
+  private Parley node(String name) {
+    return node(options(name, network()));
+  }
+
+  private Parley node(ParleyOptions options) {
+    return await(Parley.create(vertx, options));
+  }
+}

@@ -1,0 +1,159 @@
+package dev.parley.node.replication.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Topic;
+import dev.parley.node.Author;
+import dev.parley.node.peers.PeerNetwork;
+import dev.parley.node.peers.PeerNetwork.Peer;
+import dev.parley.node.replication.gossip.RecordGossip;
+import dev.parley.node.store.Records;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.RawCbor;
+import dev.parley.protocol.RecordCodec;
+import io.vertx.core.buffer.Buffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When nodes compare themselves, and that they hold the same afterwards. */
+@Tag("slow")
+class SyncTest {
+
+  private static final long MINUTE = 60_000;
+
+  /** The latest that a session begins after a connection, with the handshakes around it. */
+  private static final long GREETING = 1_000;
+
+  @TempDir Path directory;
+
+  private PeerNetwork network;
+  private Peer first;
+  private Peer second;
+  private Author alice;
+  private Author bob;
+
+  @BeforeEach
+  void start() {
+    network = new PeerNetwork(directory, 1);
+    first = network.start();
+    second = network.start();
+    alice = first.author(1);
+    bob = first.author(2);
+  }
+
+  @AfterEach
+  void close() {
+    network.close();
+  }
+
+  @Test
+  void records_of_each_domain_reach_a_peer_that_comes_later() {
+    first.write(message("hello"));
+    first.write(alice.create("a group", network.nowMs()));
+    first.write(alice.identity("key", network.nowMs()));
+    first.write(alice.read(Ids.dmChat(alice.address(), bob.address()), 7, network.nowMs()));
+    first.write(alice.file(bob.address(), Records.fileId(1), 1_040, network.nowMs()));
+    network.run(MINUTE).connectAll().run(2 * GREETING);
+    for (Domain domain : Domain.values()) {
+      assertThat(second.export(domain)).hasSize(1).isEqualTo(first.export(domain));
+    }
+  }
+
+  @Test
+  void one_session_gives_both_sides_all_records() {
+    for (int i = 0; i < 300; i++) {
+      first.write(message("first " + i));
+      second.write(message("second " + i));
+    }
+    network.run(MINUTE).connectAll().run(GREETING);
+    assertThat(first.export(Domain.MESSAGES)).hasSize(600);
+    assertThat(second.export(Domain.MESSAGES)).isEqualTo(first.export(Domain.MESSAGES));
+  }
+
+  @Test
+  void a_record_that_comes_by_gossip_and_by_sync_is_checked_once() {
+    Message message = Author.stamped(message("hello"));
+    first.hold(List.of(message));
+    network.run(MINUTE);
+    Host stranger = network.stranger();
+    Topic topic = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).get(0);
+    network.connect(stranger, second.host());
+    network.run(5_000);
+    network.connect(second.host(), first.host());
+    topic.publish(put(message));
+    network.run(MINUTE);
+    assertThat(second.export(Domain.MESSAGES)).hasSize(1);
+    assertThat(second.verifier().signatureChecks()).isEqualTo(1);
+  }
+
+  @Test
+  void peers_in_sync_are_compared_periodically() {
+    Impostor other = equalPeer();
+    network.run(10 * MINUTE);
+    List<Long> pauses = new ArrayList<>();
+    for (int i = 2; i < other.sessions().size(); i++) {
+      pauses.add(other.sessions().get(i) - other.sessions().get(i - 1));
+    }
+    assertThat(pauses).hasSizeBetween(90, 170).allMatch(pause -> pause > 3_500 && pause < 6_600);
+    assertThat(pauses.stream().distinct().count()).isGreaterThan(50);
+  }
+
+  @Test
+  void a_new_peer_is_compared_at_once() {
+    Impostor other = equalPeer();
+    network.run(GREETING);
+    assertThat(other.sessions()).hasSize(1);
+  }
+
+  @Test
+  void a_session_that_brought_something_is_followed_by_another_at_once() {
+    MemoryReplica replica = new MemoryReplica(network.nowMs());
+    replica.add(Author.stamped(message("hello")));
+    network.run(MINUTE);
+    Impostor other = peer(replica);
+    network.run(GREETING);
+    assertThat(first.export(Domain.MESSAGES)).hasSize(1);
+    assertThat(other.sessions()).hasSize(2);
+  }
+
+  @Test
+  void a_node_knows_when_it_was_last_in_sync_with_a_peer() {
+    assertThat(first.peers().sync().isCatchingUp()).isFalse();
+    network.connectAll();
+    network.cluster().until("a peer came", GREETING, first.peers().sync()::isCatchingUp);
+    network.run(MINUTE);
+    assertThat(first.peers().sync().isCatchingUp()).isFalse();
+    assertThat(first.peers().sync().domainsOf(second.host().peerId()))
+        .hasSize(Domain.values().length)
+        .allMatch(domain -> domain.equalAt() > 0);
+  }
+
+  private Impostor equalPeer() {
+    return peer(new MemoryReplica(network.nowMs()));
+  }
+
+  private Impostor peer(MemoryReplica replica) {
+    Host host = network.stranger();
+    Impostor impostor = new Impostor(host, SyncProtocol.RANGES, replica, Impostor.Lie.NONE);
+    network.connect(first.host(), host);
+    return impostor;
+  }
+
+  private Message message(String text) {
+    return alice.message(bob.address(), text, network.nowMs());
+  }
+
+  private static Buffer put(Message message) {
+    byte[] encoded = RecordCodec.encode(message);
+    return Buffer.buffer(new RawCbor(1_024).map(1).text("PutMessage").raw(encoded).toArray());
+  }
+}

@@ -1,0 +1,18 @@
+package dev.parley.node.store;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+
+/** The writers of all nodes in a Vert.x, for tests that cannot wait for an hourly task. */
+public final class Writers {
+
+  private Writers() {}
+
+  public static void expireNow(Vertx vertx) {
+    ((VertxInternal) vertx)
+        .deploymentManager().deployments().stream()
+            .flatMap(deployed -> deployed.deployment().instances().stream())
+            .filter(WriterVerticle.class::isInstance)
+            .forEach(writer -> ((WriterVerticle) writer).expireNow());
+  }
+}

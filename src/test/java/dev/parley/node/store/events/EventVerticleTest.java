@@ -1,0 +1,87 @@
+package dev.parley.node.store.events;
+
+import static dev.parley.Wait.await;
+import static dev.parley.node.store.Records.NOW;
+import static dev.parley.node.store.Records.user;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.Wait;
+import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.store.Records;
+import dev.parley.node.store.RunningStore;
+import dev.parley.node.store.TestStore;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(VertxExtension.class)
+class EventVerticleTest {
+
+  @TempDir Path directory;
+
+  private final Address alice = user(1);
+  private final Address bob = user(2);
+  private final BlockingQueue<LiveEvents> told = new LinkedBlockingQueue<>();
+  private Vertx vertx;
+  private TestStore store;
+  private RunningStore running;
+
+  @BeforeEach
+  void open(Vertx vertx) {
+    this.vertx = vertx;
+    store = new TestStore(directory.resolve("store"));
+    running = new RunningStore(vertx, store, store.options, 1);
+    vertx
+        .eventBus()
+        .<LiveEvents>consumer(
+            "listener",
+            message -> {
+              told.add(message.body());
+              message.reply(null);
+            });
+  }
+
+  @AfterEach
+  void close() {
+    await(vertx.close());
+    store.database.close();
+  }
+
+  private <T> Future<T> ask(EventQuery query) {
+    return vertx
+        .eventBus()
+        .<T>request(running.addresses.events(), query)
+        .map(io.vertx.core.eventbus.Message::body);
+  }
+
+  private LiveEvents next() throws InterruptedException {
+    return Wait.next(told);
+  }
+
+  @Test
+  void a_live_stream_gets_what_the_writer_stores() throws Exception {
+    EventPage page = await(ask(new EventQuery.Read("listener", 7, bob, null, 1_000)));
+    assertThat(page.live()).isTrue();
+    Message message = Records.dialog(alice, bob, "hi", NOW);
+    await(running.local(message));
+    assertThat(next().deliveries())
+        .singleElement()
+        .satisfies(delivery -> assertThat(delivery.streams()).containsExactly(7L))
+        .returns(message.key(), delivery -> delivery.event().record().key());
+    EventQuery.Checked checked = await(ask(new EventQuery.Check("listener")));
+    assertThat(checked.session()).isEqualTo(page.session());
+    assertThat(checked.sent()).isEqualTo(1);
+  }
+}

@@ -1,0 +1,272 @@
+package dev.parley.node.store.events;
+
+import static dev.parley.node.store.Records.NOW;
+import static dev.parley.node.store.Records.user;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.events.Event;
+import dev.parley.node.store.Records;
+import dev.parley.node.store.TestStore;
+import dev.parley.node.store.rows.ArrivalLog;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the streams of a group's users are told. */
+class GroupEventsTest {
+
+  @TempDir Path directory;
+
+  private final Address alice = user(1);
+  private final Address bob = user(2);
+  private final Address carol = user(3);
+  private final Hash group = Records.group(alice, 1);
+  private TestStore store;
+  private TestFeed feed;
+  private MemberOp create;
+  private long ts = NOW;
+
+  @BeforeEach
+  void found() {
+    store = new TestStore(directory.resolve("store"), NOW + 10_000);
+    feed = new TestFeed(store);
+    create = take(Records.create(alice, 1, ChatKind.GROUP, "tea", ts));
+  }
+
+  @AfterEach
+  void close() {
+    assertThat(store.verify()).isEmpty();
+    store.close();
+  }
+
+  /** Stores a record as it comes from another node. */
+  @SuppressWarnings("unchecked")
+  private <R extends SignedRecord> R take(R record) {
+    R stamped = (R) record.stamped(Hlc.of(record.signed().originTs(), 0));
+    store.apply(List.of(stamped), Source.REPLICA);
+    feed.advance();
+    return stamped;
+  }
+
+  private MemberOp op(Address author, OpType type, Address target, Role role, MemberOp... prev) {
+    Hash[] named = List.of(prev).stream().map(MemberOp::key).toArray(Hash[]::new);
+    return Records.op(author, group, type, target, role, ChatKind.GROUP, ++ts, named);
+  }
+
+  private MemberOp add(Address author, Address target, Role role, MemberOp... prev) {
+    return op(author, OpType.ADD, target, role, prev);
+  }
+
+  private MemberOp remove(Address author, Address target, MemberOp... prev) {
+    return op(author, OpType.REMOVE, target, Role.MEMBER, prev);
+  }
+
+  private Message message(Address author) {
+    return Records.toGroup(author, group, ChatKind.GROUP, "m" + ++ts, ts);
+  }
+
+  private String cursor() {
+    return feed.cursorAt(ArrivalLog.last(store.database));
+  }
+
+  @Test
+  void members_are_told_of_messages_and_strangers_are_not() {
+    take(add(alice, bob, Role.MEMBER, create));
+    List<TestStream> members = List.of(feed.open(alice), feed.open(bob));
+    TestStream stranger = feed.open(carol);
+    Message message = take(message(bob));
+    take(message(carol));
+    assertThat(members)
+        .allSatisfy(stream -> assertThat(stream.keys()).containsExactly(message.key()));
+    assertThat(stranger.events).isEmpty();
+    assertThat(feed.sent).singleElement().returns(1, told -> told.deliveries().size());
+  }
+
+  @Test
+  void a_member_gets_the_events_from_being_added_until_being_removed() {
+    TestStream stream = feed.open(bob);
+    take(message(alice));
+    MemberOp added = take(add(alice, bob, Role.ADMIN, create));
+    Message read = take(message(alice));
+    MemberOp removed = take(remove(alice, bob, added));
+    take(message(alice));
+    assertThat(stream.events)
+        .extracting(event -> event.record().key(), Event::standing)
+        .containsExactly(
+            tuple(added.key(), Role.ADMIN), tuple(read.key(), null), tuple(removed.key(), null));
+  }
+
+  @Test
+  void each_member_gets_an_op_event_with_their_own_role() {
+    MemberOp added = take(add(alice, bob, Role.MEMBER, create));
+    TestStream admin = feed.open(alice);
+    TestStream member = feed.open(bob);
+    MemberOp another = take(add(alice, carol, Role.MEMBER, added));
+    assertThat(admin.events)
+        .extracting(event -> event.record().key(), Event::standing)
+        .containsExactly(tuple(another.key(), Role.ADMIN));
+    assertThat(member.events)
+        .extracting(event -> event.record().key(), Event::standing)
+        .containsExactly(tuple(another.key(), Role.MEMBER));
+  }
+
+  @Test
+  void an_op_that_gets_a_lower_stamp_is_told_again() {
+    MemberOp added = take(add(alice, bob, Role.MEMBER, create));
+    TestStream stream = feed.open(bob);
+    for (long hlc : new long[] {added.hlc() - 1, added.hlc() - 2, added.hlc()}) {
+      store.replica(added.stamped(hlc));
+      feed.advance();
+    }
+    assertThat(stream.events)
+        .allMatch(Event::isSilent)
+        .extracting(event -> event.record().hlc())
+        .containsExactly(added.hlc() - 1, added.hlc() - 2);
+  }
+
+  @Test
+  void an_identity_goes_once_to_those_who_have_accepted_a_group_with_its_user() {
+    Address dave = user(4);
+    take(add(alice, carol, Role.MEMBER, take(add(alice, bob, Role.MEMBER, create))));
+    take(message(bob));
+    for (ChatKind kind : List.of(ChatKind.GROUP, ChatKind.CHANNEL)) {
+      Address member = kind == ChatKind.GROUP ? bob : dave;
+      MemberOp other = take(Records.create(alice, 2, kind, "more", ++ts));
+      take(
+          Records.op(
+              alice, other.chat(), OpType.ADD, member, Role.MEMBER, kind, ++ts, other.key()));
+      take(ReadMark.of(other.chat(), 1, Records.signed(member, ++ts)));
+    }
+    String before = cursor();
+    List<TestStream> live = Stream.of(bob, carol, dave).map(feed::open).toList();
+
+    take(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, ++ts)));
+
+    // Carol has not accepted the group, and Dave shares only a channel.
+    assertThat(live).extracting(stream -> stream.events.size()).containsExactly(1, 0, 0);
+    assertThat(live)
+        .extracting(stream -> feed.open(stream.user, before).events.size())
+        .containsExactly(1, 0, 0);
+  }
+
+  @Test
+  void ops_without_effect_cause_no_events() {
+    TestStream stream = feed.open(alice);
+    take(add(carol, bob, Role.ADMIN, create));
+    assertThat(stream.events).isEmpty();
+  }
+
+  @Test
+  void a_member_who_is_dropped_with_the_admin_who_added_them_gets_an_event() {
+    MemberOp admin = take(add(alice, bob, Role.ADMIN, create));
+    TestStream live = feed.open(carol);
+    String before = cursor();
+    MemberOp added = take(add(bob, carol, Role.MEMBER, admin));
+    Message read = take(message(alice));
+    // Alice had not seen that Bob added Carol, so his op is void.
+    MemberOp removed = take(remove(alice, bob, admin));
+    assertThat(store.replays).isEqualTo(1);
+    take(message(alice));
+    assertThat(live.events)
+        .extracting(event -> event.record().key(), Event::standing)
+        .containsExactly(
+            tuple(added.key(), Role.MEMBER), tuple(read.key(), null), tuple(removed.key(), null));
+    assertThat(feed.open(carol, before).events)
+        .extracting(event -> event.record().key(), Event::standing)
+        .containsExactly(tuple(added.key(), null), tuple(removed.key(), null));
+  }
+
+  @Test
+  void a_message_that_arrives_before_the_add_of_its_author_is_delivered_with_the_add() {
+    TestStream live = feed.open(alice);
+    String before = cursor();
+    MemberOp added = add(alice, bob, Role.MEMBER, create);
+    Message early = take(message(bob));
+    String between = cursor();
+    assertThat(live.events).isEmpty();
+    take(added);
+    assertThat(live.keys()).containsExactly(added.key(), early.key());
+    for (String cursor : List.of(before, between)) {
+      assertThat(feed.open(alice, cursor).keys()).containsExactly(added.key(), early.key());
+    }
+  }
+
+  @Test
+  void a_message_that_arrives_before_its_group_is_delivered_with_the_group() {
+    Hash other = Records.group(alice, 2);
+    TestStream live = feed.open(alice);
+    Message early = take(Records.toGroup(alice, other, ChatKind.GROUP, "hi", NOW + 1));
+    MemberOp founded = take(Records.create(alice, 2, ChatKind.GROUP, "late", NOW));
+    assertThat(live.keys()).containsExactly(founded.key(), early.key());
+  }
+
+  @Test
+  void an_op_that_waited_for_an_earlier_one_is_delivered_after_it() {
+    TestStream live = feed.open(alice);
+    MemberOp first = add(alice, bob, Role.ADMIN, create);
+    MemberOp second = take(add(bob, carol, Role.MEMBER, first));
+    assertThat(live.events).isEmpty();
+    take(first);
+    assertThat(live.keys()).containsExactly(first.key(), second.key());
+  }
+
+  @Test
+  void in_a_channel_only_messages_of_admins_cause_events() {
+    Hash channel = Records.group(alice, 3, ChatKind.CHANNEL);
+    MemberOp founded = take(Records.create(alice, 3, ChatKind.CHANNEL, "news", ++ts));
+    take(
+        Records.op(
+            alice, channel, OpType.ADD, bob, Role.MEMBER, ChatKind.CHANNEL, ++ts, founded.key()));
+    TestStream reader = feed.open(bob);
+    take(Records.toGroup(bob, channel, ChatKind.CHANNEL, "me too", ++ts));
+    Message news = take(Records.toGroup(alice, channel, ChatKind.CHANNEL, "news", ++ts));
+    assertThat(reader.keys()).containsExactly(news.key());
+  }
+
+  @Test
+  void messages_from_before_a_removal_are_not_delivered_to_a_stream_that_resumes_later() {
+    MemberOp added = take(add(alice, bob, Role.MEMBER, create));
+    String before = cursor();
+    take(message(alice));
+    MemberOp removed = take(remove(alice, bob, added));
+    take(message(alice));
+    assertThat(feed.open(bob, before).keys()).containsExactly(removed.key());
+  }
+
+  @Test
+  void members_get_read_events_unless_very_many_listen() {
+    MemberOp last = create;
+    List<Address> members = new ArrayList<>();
+    for (int i = 0; i < SubscriberRegistry.MAX_READERS; i++) {
+      members.add(user(100 + i));
+      last = take(add(alice, members.get(i), Role.MEMBER, last));
+    }
+    List<TestStream> streams = new ArrayList<>(List.of(feed.open(alice)));
+    members.subList(1, members.size()).forEach(member -> streams.add(feed.open(member)));
+    ReadMark few = take(ReadMark.of(group, 1, Records.signed(members.get(0), ++ts)));
+    assertThat(streams).allSatisfy(stream -> assertThat(stream.keys()).containsExactly(few.key()));
+    TestStream reader = feed.open(members.get(0));
+    take(ReadMark.of(group, 2, Records.signed(members.get(0), ++ts)));
+    assertThat(streams).allSatisfy(stream -> assertThat(stream.events).hasSize(1));
+    assertThat(reader.keys()).containsExactly(few.key());
+  }
+}

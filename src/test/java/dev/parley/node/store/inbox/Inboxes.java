@@ -1,0 +1,104 @@
+package dev.parley.node.store.inbox;
+
+import dev.parley.node.bus.ConversationsPage;
+import dev.parley.node.bus.News;
+import dev.parley.node.bus.Query;
+import dev.parley.node.store.Records;
+import dev.parley.node.store.TestStore;
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.Role;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A store in which users write to each other, for the tests of notifications. */
+final class Inboxes implements AutoCloseable {
+
+  final TestStore store;
+  private int groups;
+
+  Inboxes(Path directory) {
+    store = new TestStore(directory);
+  }
+
+  /** The store of a private node. The first group that {@code root} creates is its roster. */
+  Inboxes(Path directory, Address root) {
+    Hash network = Ids.groupChat(root, ChatKind.NETWORK, Bytes.of(new byte[16]));
+    store = new TestStore(StoreOptions.at(directory).withNetwork(network), Records.NOW);
+  }
+
+  Hash group(Address creator, Address... members) {
+    return create(ChatKind.GROUP, creator, members);
+  }
+
+  Hash create(ChatKind kind, Address creator, Address... members) {
+    Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putInt(groups++).array());
+    Hash chat = Ids.groupChat(creator, kind, nonce);
+    store.local(MemberOp.create(kind, nonce, "Crew", Records.signed(creator, store.nowMs)));
+    for (Address member : members) {
+      store.local(Records.op(creator, chat, OpType.ADD, member, Role.MEMBER, kind, store.nowMs));
+    }
+    return chat;
+  }
+
+  void add(Address author, Hash group, Address member, Role role) {
+    store.local(Records.op(author, group, OpType.ADD, member, role, ChatKind.GROUP, store.nowMs));
+  }
+
+  /** Marks everything up to this millisecond as read. */
+  void reads(Address user, Hash chat) {
+    store.local(ReadMark.of(chat, store.nowMs << 16 | 0xffff, Records.signed(user, store.nowMs)));
+  }
+
+  /** Whether the user's only conversation is accepted. */
+  boolean isAccepted(Address user) {
+    Query query = new Query.Conversations(user, InboxFilter.ACCEPTED, 1, null);
+    return ((ConversationsPage) store.reads.answer(query)).conversations().get(0).accepted();
+  }
+
+  void remove(Address author, Hash group, Address member) {
+    store.local(
+        Records.op(author, group, OpType.REMOVE, member, Role.MEMBER, ChatKind.GROUP, store.nowMs));
+  }
+
+  News writes(Address from, Address to) {
+    return stored(Records.dialog(from, to, "hi", store.nowMs));
+  }
+
+  News writesIn(Address from, Hash group) {
+    return stored(Records.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
+  }
+
+  private News stored(Message message) {
+    return news(message, store.local(message).hlc());
+  }
+
+  static News news(Message message, long hlc) {
+    return new News(
+        message.chat(), message.kind() == ChatKind.DM, message.author(), message.key(), hlc);
+  }
+
+  static News invitation(Hash group) {
+    return new News(group, false, null, null, 0);
+  }
+
+  boolean notifies(Address user, News... news) {
+    Query query = new Query.ShouldNotify(user, List.of(news));
+    return !((News.Notices) store.reads.answer(query)).all().isEmpty();
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

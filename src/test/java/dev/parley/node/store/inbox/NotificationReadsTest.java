@@ -1,0 +1,120 @@
+package dev.parley.node.store.inbox;
+
+import static dev.parley.node.store.Records.user;
+import static dev.parley.node.store.inbox.Inboxes.invitation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.bus.News;
+import dev.parley.node.store.Records;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.ReadMark;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NotificationReadsTest {
+
+  private final Address alice = user(1);
+  private final Address bob = user(2);
+  private final Address carol = user(3);
+  private Inboxes inboxes;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    inboxes = new Inboxes(directory);
+  }
+
+  @AfterEach
+  void close() {
+    inboxes.close();
+  }
+
+  @Test
+  void a_read_message_does_not_notify_because_a_later_one_is_unread() {
+    News first = inboxes.writes(bob, alice);
+    inboxes.store.nowMs++;
+    News second = inboxes.writes(bob, alice);
+
+    inboxes.store.local(ReadMark.of(first.chat(), first.hlc(), Records.signed(alice, Records.NOW)));
+
+    assertThat(inboxes.notifies(alice, first)).isFalse();
+    assertThat(inboxes.notifies(alice, second)).isTrue();
+  }
+
+  @Test
+  void a_message_in_an_accepted_dialog_notifies_until_it_is_read() {
+    News news = inboxes.writes(bob, alice);
+    assertThat(inboxes.notifies(alice, news)).isFalse();
+
+    inboxes.writes(alice, bob);
+    assertThat(inboxes.notifies(alice, news)).isTrue();
+
+    long last = inboxes.store.inbox(alice).get(0).last().hlc();
+    inboxes.store.local(ReadMark.of(news.chat(), last, Records.signed(alice, Records.NOW)));
+    assertThat(inboxes.notifies(alice, news)).isFalse();
+  }
+
+  @Test
+  void a_fellow_member_notifies_once_the_group_is_accepted() {
+    Hash group = inboxes.group(carol, alice, bob);
+    News news = inboxes.writes(bob, alice);
+    assertThat(inboxes.notifies(alice, news)).isFalse();
+
+    inboxes.writesIn(alice, group);
+    assertThat(inboxes.notifies(alice, news)).isTrue();
+  }
+
+  @Test
+  void people_of_the_private_network_notify_and_other_keys_do_not(@TempDir Path directory) {
+    Address root = user(4);
+    try (Inboxes club = new Inboxes(directory, root)) {
+      club.create(ChatKind.NETWORK, root, alice, bob);
+      Message fromOutside = Records.dialog(carol, alice, "hi", club.store.nowMs);
+      club.store.replica(fromOutside);
+
+      assertThat(club.notifies(alice, club.writes(bob, alice))).isTrue();
+      assertThat(club.notifies(alice, Inboxes.news(fromOutside, club.store.nowMs << 16))).isFalse();
+    }
+  }
+
+  @Test
+  void a_group_to_which_a_fellow_member_added_the_user_notifies() {
+    inboxes.group(alice, bob);
+    Hash group = inboxes.group(bob, alice, carol);
+
+    assertThat(inboxes.notifies(alice, invitation(group))).isTrue();
+    assertThat(inboxes.notifies(alice, inboxes.writesIn(carol, group))).isTrue();
+
+    inboxes.remove(bob, group, alice);
+    assertThat(inboxes.notifies(alice, invitation(group))).isFalse();
+  }
+
+  @Test
+  void members_of_a_group_that_the_user_has_left_are_strangers_again() {
+    Hash group = inboxes.group(bob, alice);
+    inboxes.writesIn(alice, group);
+    inboxes.remove(alice, group, alice);
+
+    assertThat(inboxes.notifies(alice, inboxes.writes(bob, alice))).isFalse();
+  }
+
+  @Test
+  void only_the_groups_that_were_joined_last_are_searched() {
+    inboxes.group(alice, bob);
+    inboxes.store.nowMs += 600_000;
+    for (int i = 1; i < FellowMembers.MAX_GROUPS; i++) {
+      inboxes.group(alice);
+    }
+    News news = inboxes.writes(bob, alice);
+    assertThat(inboxes.notifies(alice, news)).isTrue();
+
+    inboxes.group(alice, carol);
+    assertThat(inboxes.notifies(alice, news)).isFalse();
+    assertThat(inboxes.notifies(alice, inboxes.writes(carol, alice))).isTrue();
+  }
+}

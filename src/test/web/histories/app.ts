@@ -1,0 +1,110 @@
+/** A program that runs on a device: a tab with the page, or the Java client. Deeds, faults and views use only this. */
+import type { Address, ChatId, Conversation, Message, MessageId, Problem } from 'model';
+import type { Device } from './device';
+
+const never = () => new Promise<never>(() => undefined);
+
+/** A message as both programs show it. */
+export type Shown = Omit<Message, 'author' | 'encrypted'> & { readonly author: { readonly address: Address } };
+
+/** The name of the text that a message shows. */
+export const nameIn = ({ content }: Pick<Message, 'content'>): string | undefined =>
+  content.type === 'text' ? content.text.split(' ')[0] : undefined;
+
+/** A row in the list of chats. */
+export type Row = Pick<Conversation, 'title' | 'role' | 'unread' | 'unreadCapped'> & {
+  readonly last?: Pick<Message, 'content'> | undefined;
+};
+
+/** A chat at the moment when the user has opened it. */
+export interface OpenChat {
+  readonly title: string;
+  readonly hasTimer: boolean;
+  /** Of a group. */
+  readonly members: readonly Address[];
+  /** The newest ones, oldest first. */
+  readonly messages: readonly Shown[];
+  offers(action: 'reply' | 'edit' | 'react' | 'delete', id: MessageId): boolean;
+  /** @param file the content of a file to attach */
+  send(text: string, replyTo: MessageId | undefined, file: string | undefined): Promise<unknown>;
+  edit(id: MessageId, text: string): Promise<unknown>;
+  react(id: MessageId, emoji: string): Promise<unknown>;
+  delete(id: MessageId): Promise<unknown>;
+  setTimer(seconds: number): Promise<unknown>;
+}
+
+/** A chat after scrolling to its beginning. */
+export interface WholeChat {
+  /** As it was before the chat was opened. */
+  readonly row: Row;
+  readonly members: readonly Address[];
+  /** Oldest first. */
+  readonly messages: readonly Shown[];
+  /** Texts that were not sent, of which the user was told outside of the chat. */
+  readonly refused?: readonly Shown[];
+  /** The content of each message's file, or why there is none. */
+  readonly files: Readonly<Record<MessageId, string>>;
+}
+
+/** It can be killed at any moment: then nothing that it waits for ever happens. A refused action throws a `Refusal`. */
+export abstract class App {
+  isDead = false;
+  /** The event streams, which end with the program. */
+  readonly streams = new Set<{ node: string; cut(): void }>();
+  private die!: () => void;
+  protected readonly death = new Promise<undefined>(resolve => (this.die = () => resolve(undefined)));
+
+  constructor(readonly device: Device) {}
+
+  abstract get connection(): string;
+  /** The node that it uses, if that may be another than its device's own. */
+  abstract get nodeUrl(): string | undefined;
+  /** Whether it fetches earlier messages in the background. */
+  abstract get isFetching(): boolean;
+  /** What it tells its user is wrong. */
+  abstract get problems(): readonly Problem[];
+
+  abstract start(): Promise<void>;
+  /** Tells it that its device is online again. */
+  abstract wentOnline(): void;
+
+  /** Undefined until the user is in the network. */
+  abstract account(): Promise<{ address: Address; recoveryWords: string } | undefined>;
+  abstract signIn(recoveryWords: string): Promise<unknown>;
+  /** Creates an account if there is none. */
+  abstract join(link: string, name: string): Promise<unknown>;
+  /** A link for any number of people to a group, or else to the network. */
+  abstract makeLink(group?: ChatId): Promise<string>;
+  /** Removes somebody from the network. */
+  abstract expel(person: Address): Promise<unknown>;
+
+  abstract startDialog(peer: Address): Promise<ChatId>;
+  abstract createGroup(title: string, members: readonly Address[], hasHistory: boolean): Promise<ChatId>;
+  abstract rename(group: ChatId, title: string): Promise<unknown>;
+  abstract add(group: ChatId, person: Address): Promise<unknown>;
+  abstract remove(group: ChatId, person: Address): Promise<unknown>;
+  abstract leave(group: ChatId): Promise<unknown>;
+
+  abstract rowOf(chat: ChatId): Row | undefined;
+  /** Opens a chat without reading it. */
+  abstract open(chat: ChatId): Promise<OpenChat | undefined>;
+  /** Loads all messages and files of a chat in the list, without reading them. */
+  abstract scrollThrough(chat: ChatId): Promise<WholeChat>;
+  abstract markRead(chat: ChatId): Promise<unknown>;
+
+  /** Awaits work of the program. The result is undefined if it is killed first. */
+  finish<T>(work: Promise<T>): Promise<T | undefined> {
+    return this.device.world.clock.finish(Promise.race([work, this.death]));
+  }
+
+  kill(): void {
+    this.isDead = true;
+    this.device.apps = this.device.apps.filter(app => app !== this);
+    this.streams.forEach(stream => stream.cut());
+    this.die();
+  }
+
+  whileAlive<T>(work: () => Promise<T>): Promise<T> {
+    return this.isDead ? never() : work().finally(() => (this.isDead ? never() : undefined));
+  }
+}

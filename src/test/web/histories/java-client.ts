@@ -1,0 +1,139 @@
+/** The Java client as the terminal uses it. `SteeredDevice.java` is the other side. */
+import { type Address, type ChatId, type Problem, Refusal } from 'model';
+import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
+import type { Device } from './device';
+
+/** What the client shows without being asked. */
+interface State {
+  readonly connection: string;
+  readonly nodeUrl?: string;
+  readonly isFetching: boolean;
+  readonly problems: readonly Problem[];
+  readonly rows: Readonly<Record<ChatId, Row>>;
+}
+
+/** What the client tells besides its answers. */
+export interface News {
+  readonly state?: State;
+  readonly refused?: Device['refused'][number];
+  /** For the story. */
+  readonly notice?: string;
+  /** An exception that no fault explains. */
+  readonly error?: string;
+  /** It has used up its device's `writesToLive`. */
+  readonly hasDied?: true;
+}
+
+type LoadedChat = Pick<OpenChat, 'title' | 'hasTimer' | 'members'> & {
+  readonly messages: readonly (Shown & { readonly offers: Record<string, boolean> })[];
+};
+
+export class JavaClient extends App {
+  private state: State = { connection: 'connecting', isFetching: false, problems: [], rows: {} };
+  private readonly id: number;
+
+  constructor(device: Device) {
+    super(device);
+    this.id = device.world.jvm.register(this);
+  }
+
+  get connection() {
+    return this.state.connection;
+  }
+
+  get nodeUrl() {
+    return this.state.nodeUrl;
+  }
+
+  get isFetching() {
+    return this.state.isFetching;
+  }
+
+  get problems() {
+    return this.state.problems;
+  }
+
+  take({ state, refused, notice, error, hasDied }: News): void {
+    const { device } = this;
+    if (this.isDead) return;
+    this.state = state ?? this.state;
+    if (refused) device.refused.push(refused);
+    if (notice) device.world.tell(`${device.name} ${notice}`, { device });
+    if (error) device.world.errors.push({ device, error });
+    if (hasDied) device.kill();
+  }
+
+  private ask<T>(command: string, details: object = {}): Promise<T> {
+    return this.whileAlive(async () => {
+      const { result, refusal } = await this.device.world.jvm.ask(command, { ...details, client: this.id });
+      if (refusal) throw new Refusal({ code: refusal } as Problem);
+      return result as T;
+    });
+  }
+
+  async start(): Promise<void> {
+    const { world, folder, home, clockErrorMs } = this.device;
+    const proxy = await world.jvm.proxyFor(this.id);
+    await this.ask('start', { folder, home: home.plainUrl, proxy, clockErrorMs });
+  }
+
+  /** No operating system tells it so. It tries again after its pause. */
+  wentOnline(): void {}
+
+  override kill(): void {
+    void this.ask('kill');
+    super.kill();
+  }
+
+  setClockError = (ms: number) => void this.ask('setClockError', { ms });
+
+  killAtWrite = (count: number) => void this.ask('killAtWrite', { count });
+
+  account = () => this.ask<{ address: Address; recoveryWords: string } | undefined>('account');
+
+  signIn = (words: string) => this.ask('signIn', { words });
+
+  join = (link: string, name: string) => this.ask('join', { link, name });
+
+  makeLink = (chat?: ChatId) => this.ask<string>('makeLink', { chat });
+
+  expel = (person: Address) => this.ask('expel', { person });
+
+  startDialog = (person: Address) => this.ask<ChatId>('startDialog', { person });
+
+  createGroup = (title: string, members: readonly Address[], hasHistory: boolean) =>
+    this.ask<ChatId>('createGroup', { title, members, hasHistory });
+
+  rename = (chat: ChatId, title: string) => this.ask('rename', { chat, title });
+
+  add = (chat: ChatId, person: Address) => this.ask('add', { chat, person });
+
+  remove = (chat: ChatId, person: Address) => this.ask('remove', { chat, person });
+
+  leave = (chat: ChatId) => this.ask('leave', { chat });
+
+  rowOf = (chat: ChatId): Row | undefined => this.state.rows[chat];
+
+  async open(chat: ChatId): Promise<OpenChat | undefined> {
+    const loaded = await this.finish(this.ask<LoadedChat | undefined>('open', { chat }));
+    if (!loaded) return undefined;
+    return {
+      ...loaded,
+      offers: (action, id) => loaded.messages.find(one => one.id === id)!.offers[action]!,
+      send: (text, replyTo, file) => this.ask('send', { chat, text, replyTo, file }),
+      edit: (id, text) => this.ask('edit', { chat, id, text }),
+      react: (id, emoji) => this.ask('react', { chat, id, emoji }),
+      delete: id => this.ask('delete', { chat, id }),
+      setTimer: seconds => this.ask('setTimer', { chat, seconds }),
+    };
+  }
+
+  async scrollThrough(chat: ChatId): Promise<WholeChat> {
+    const whole = (await this.finish(this.ask<WholeChat>('scrollThrough', { chat })))!;
+    const isShown = (text: Shown) => whole.messages.some(one => nameIn(one) === nameIn(text));
+    const refused = this.device.refused.filter(text => text.chat === chat && !isShown(text));
+    return { ...whole, refused };
+  }
+
+  markRead = (chat: ChatId) => this.finish(this.ask('markRead', { chat }));
+}
