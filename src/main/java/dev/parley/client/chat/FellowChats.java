@@ -12,6 +12,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.LimitedAdd;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,8 +76,17 @@ record FellowChats(EncryptedClient client) {
   private Optional<Address> starter(Recipient chat) {
     return chat instanceof Recipient.Peer peer
         ? Optional.of(peer.address())
-        : ownGroup(((Recipient.Group) chat).chat())
-            .map(state -> state.membership(self()).inviter());
+        : ownGroup(((Recipient.Group) chat).chat()).map(this::inviterIn);
+  }
+
+  /** Of a user who came by a link, it is the maker of that link. */
+  private Address inviterIn(GroupState state) {
+    Address signer = state.membership(self()).inviter();
+    return state.limited().values().stream()
+        .filter(link -> link.key().equals(signer))
+        .map(LimitedAdd::maker)
+        .findFirst()
+        .orElse(signer);
   }
 
   /** Empty if the user is not a member, or if its ops can't be read. */

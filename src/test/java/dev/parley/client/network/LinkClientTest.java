@@ -73,6 +73,15 @@ class LinkClientTest {
   }
 
   @Test
+  void a_group_that_was_joined_by_the_link_of_a_colleague_is_no_request() {
+    ChatClient mara = club.stranger();
+    await(mara.links().join(groupLink(LinkOptions.GROUP)));
+    Recipient chat = new Recipient.Group(group);
+
+    assertThat(await(mara.fromFellowMembers(List.of(chat)))).containsOnly(chat);
+  }
+
+  @Test
   void one_link_brings_a_newcomer_into_the_network_and_an_encrypted_group() {
     JoinLink link = JoinLink.parse(groupLink(LinkOptions.GROUP).url());
     ChatClient mara = club.stranger();
