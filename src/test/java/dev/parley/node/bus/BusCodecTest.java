@@ -194,7 +194,7 @@ class BusCodecTest {
         new Query.GroupOps(random.address(), random.hash(), 50, Bytes.of(new byte[16])),
         new GroupOpsPage(
             List.of(random.hash()), List.of(random.memberOp()), Bytes.of(new byte[16]), true),
-        new EventQuery.Read("listener", 7, random.address(), "1.a", 1 << 16),
+        new EventQuery.Read("listener", 7, random.address(), "1.a", 200, 1 << 16),
         new EventQuery.Close("listener", 7),
         new EventQuery.Check("listener"),
         new EventQuery.OlderPosition(10_000),

@@ -27,9 +27,10 @@ public sealed interface EventQuery
    * @param listener the event bus address that takes the {@link LiveEvents} of this stream
    * @param stream a number that the listener uses for no other stream
    * @param after a cursor, null to begin with the next arrival
+   * @param maxMissed with more missed records than this, the client wants to read its lists
    * @param maxBytes the approximate size at which the page ends
    */
-  record Read(String listener, long stream, Address user, String after, int maxBytes)
+  record Read(String listener, long stream, Address user, String after, int maxMissed, int maxBytes)
       implements EventQuery {}
 
   /** Ends a stream. There is no answer. */

@@ -51,8 +51,8 @@ public final class EventsClient {
   }
 
   /** See {@link EventQuery.Read}. */
-  public Future<EventPage> read(long stream, Address user, String after) {
-    return ask(new EventQuery.Read(listener, stream, user, after, PAGE_BYTES));
+  public Future<EventPage> read(long stream, Address user, String after, int maxMissed) {
+    return ask(new EventQuery.Read(listener, stream, user, after, maxMissed, PAGE_BYTES));
   }
 
   /** See {@link EventQuery.Close}. */

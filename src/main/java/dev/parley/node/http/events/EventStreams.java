@@ -128,8 +128,8 @@ public final class EventStreams {
    *
    * @param cursor the client's last position; null to begin with the next event
    */
-  void open(HttpExchange exchange, Object ip, Address user, String cursor) {
-    ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor);
+  void open(HttpExchange exchange, Object ip, Address user, String cursor, int maxMissed) {
+    ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor, maxMissed);
     stream.place(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
     // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
@@ -222,7 +222,7 @@ public final class EventStreams {
     // The first page begins with the state of the node.
     Future<?> prepared = stream.hasBegun() ? Future.succeededFuture() : refreshStatus();
     prepared
-        .compose(known -> feed.read(number, stream.user(), stream.cursor()))
+        .compose(known -> feed.read(number, stream.user(), stream.cursor(), stream.maxMissed()))
         .onComplete(
             answer -> {
               reads--;

@@ -36,13 +36,14 @@ public final class EventsApi {
   private void open(HttpCall call) {
     authenticator.requireRequest(call);
     String cursor = cursor(call);
+    int maxMissed = call.query().maxMissed();
     if (HttpMethod.HEAD.equals(call.request().method())) {
       ServerSentEvents.putHeaders(call.response());
       call.end(200, null);
       return;
     }
     Object ip = clientIp.of(call.request());
-    streams.open(call.exchange(), ip, call.credentials().user(), cursor);
+    streams.open(call.exchange(), ip, call.credentials().user(), cursor, maxMissed);
   }
 
   /** The client's last position; null for a new client. */

@@ -36,6 +36,7 @@ final class ServerSentEvents {
   private final HttpExchange exchange;
   private final StreamedResponse response;
   private final Address user;
+  private final int maxMissed;
   private State state = State.READING;
   private long number;
   private String cursor;
@@ -53,12 +54,14 @@ final class ServerSentEvents {
   /**
    * @param cursor the client's last position; null to begin with the next event
    */
-  ServerSentEvents(EventStreams streams, HttpExchange exchange, Address user, String cursor) {
+  ServerSentEvents(
+      EventStreams streams, HttpExchange exchange, Address user, String cursor, int maxMissed) {
     this.streams = streams;
     this.exchange = exchange;
     this.response = new StreamedResponse(exchange, streams::addUnsent, this::progressed);
     this.user = user;
     this.cursor = cursor;
+    this.maxMissed = maxMissed;
   }
 
   /** Prepares a response to {@code GET /events}. */
@@ -70,6 +73,10 @@ final class ServerSentEvents {
 
   Address user() {
     return user;
+  }
+
+  int maxMissed() {
+    return maxMissed;
   }
 
   String cursor() {

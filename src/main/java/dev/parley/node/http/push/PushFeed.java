@@ -117,7 +117,7 @@ final class PushFeed {
 
   private Future<?> read(Stream stream) {
     long number = stream.number;
-    return feed.read(number, stream.user, stream.cursor)
+    return feed.read(number, stream.user, stream.cursor, Integer.MAX_VALUE)
         .onSuccess(page -> take(stream, number, page))
         .onFailure(failure -> failed.add(stream));
   }

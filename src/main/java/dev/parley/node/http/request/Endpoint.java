@@ -38,7 +38,7 @@ public enum Endpoint {
   HAND_BACK(HttpMethod.POST, "/records", Access.REQUEST),
   MISSING_RECORDS(HttpMethod.POST, "/records/missing", Access.REQUEST),
   RECORD(HttpMethod.GET, "/records/{record_id}", Access.REQUEST),
-  EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after"),
+  EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after", "max_missed"),
   SUBSCRIPTIONS(HttpMethod.GET, "/push", Access.REQUEST),
   SUBSCRIBE(HttpMethod.POST, "/push", Access.REQUEST),
   MUTE(HttpMethod.PUT, "/push", Access.REQUEST),

@@ -96,6 +96,10 @@ public final class QueryParameters {
     return (int) number("limit", DEFAULT_PAGE, 1, max);
   }
 
+  public int maxMissed() {
+    return (int) number("max_missed", Integer.MAX_VALUE, 0, Integer.MAX_VALUE);
+  }
+
   public InboxFilter only() {
     String only = values.get("only");
     if (only == null) {

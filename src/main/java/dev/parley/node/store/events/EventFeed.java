@@ -126,7 +126,8 @@ final class EventFeed {
     long number = Arrival.numberIn(position);
     Set<Address> fellows =
         newestIdentity > number ? fellowMembers.inGroups(query.user()) : Set.of();
-    MissedEvents.Page page = missed.after(number, subscriber, fellows, query.maxBytes());
+    MissedEvents.Page page =
+        missed.after(number, subscriber, fellows, query.maxMissed(), query.maxBytes());
     if (page == null) {
       return live(query, listener, subscriber, List.of(), Resync.TOO_MUCH);
     }

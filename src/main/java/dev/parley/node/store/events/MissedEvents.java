@@ -55,9 +55,10 @@ final class MissedEvents {
    *
    * @param fellows the fellow members whose identities the subscriber may have missed
    */
-  Page after(long number, Subscriber subscriber, Set<Address> fellows, int maxBytes) {
+  Page after(
+      long number, Subscriber subscriber, Set<Address> fellows, int maxMissed, int maxBytes) {
     long[] missed = find(number, subscriber, fellows);
-    if (missed == null) {
+    if (missed == null || missed.length > maxMissed) {
       return null;
     }
     List<Event> events = new ArrayList<>();

@@ -72,7 +72,7 @@ class EventVerticleTest {
 
   @Test
   void a_live_stream_gets_what_the_writer_stores() throws Exception {
-    EventPage page = await(ask(new EventQuery.Read("listener", 7, bob, null, 1_000)));
+    EventPage page = await(ask(new EventQuery.Read("listener", 7, bob, null, 0, 1_000)));
     assertThat(page.live()).isTrue();
     Message message = Records.dialog(alice, bob, "hi", NOW);
     await(running.local(message));

@@ -30,7 +30,9 @@ public final class TestStream {
   /** Reads pages until nothing is missing. */
   TestStream open(EventFeed feed, String listener, int maxBytes) {
     while (!live) {
-      page(feed.read(new EventQuery.Read(listener, number, user, cursor, maxBytes)));
+      page(
+          feed.read(
+              new EventQuery.Read(listener, number, user, cursor, Integer.MAX_VALUE, maxBytes)));
     }
     return this;
   }
