@@ -104,10 +104,14 @@ async function download(url: string): Promise<Response> {
   return response;
 }
 
-/** Fetches the page from the node; falls back to the cached page, which matches the cached files. */
+/**
+ * The cached page, which matches the cached files. Only while a newer worker is waiting does it ask the node first, so
+ * that a reload brings the new version.
+ */
 async function page(): Promise<Response> {
   const kept = await cached(PAGE);
   if (!kept) return download(PAGE);
+  if (!scope.registration.waiting) return kept;
   const response = await fetch(PAGE, { cache: 'reload', signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => kept);
   return response.ok ? response : kept;
 }
