@@ -82,20 +82,19 @@ describe('a new device', () => {
   test('resumes where it was closed, also without its cursor', async context => {
     let hangs = true;
     const pages = watchPages(context, () =>
-      hangs && pages.peek().length > 1 ? new Promise(() => undefined) : undefined,
+      hangs && pages.peek().length > DIALOGS ? new Promise(() => undefined) : undefined,
     );
     const device = await signIn(context);
-    await until(() => pages.value.length > 1, 'the second page');
+    await until(() => pages.value.length > DIALOGS, 'the last page');
     await closeTabs(device);
-    const [first] = pages.value;
+    const last = pages.value.at(-1);
     hangs = false;
     pages.value = [];
 
     const again = await browser(localNode, databaseOf(device));
     await until(() => again.backfill.fetching.value, 'the progress');
     await fetched(again);
-    assert.equal(pages.value.length, DIALOGS);
-    assert.ok(!pages.value.includes(first!));
+    assert.deepEqual(pages.value, [last]);
 
     await closeTabs(again);
     const send = sender(filled.friends[0]!, filled.user);

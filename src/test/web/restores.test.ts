@@ -1,10 +1,11 @@
 /** Devices bring back what a node has lost, and agree after nodes were apart. The judge of the histories ends each story. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { test } from 'node:test';
 import { effect } from '@preact/signals';
 import { nameIn } from './histories/app';
-import { MINUTE } from './histories/clock';
+import { MINUTE, SECOND } from './histories/clock';
 import * as deeds from './histories/deeds';
 import { type Device, type Kind, KINDS } from './histories/device';
 import { BrokenPromise, endRound, inWorld, judge, judgeAfterRestart } from './histories/judge';
@@ -351,3 +352,41 @@ storyOfBoth(
     assert.deepEqual(verdict.exceptions, new Map([['its writer did not know of the reader', new Set([closed.name])]]));
   },
 );
+
+story('an idle page makes no request, although it knows another node', 2, async ({ world, ada, club }) => {
+  await deeds.enter(ada, club);
+  await world.settle(2 * MINUTE);
+  const requests: string[] = [];
+  world.filters.push(({ line }, pass) => (requests.push(line), pass()));
+
+  await world.settle(10 * MINUTE);
+
+  assert.deepEqual(requests, []);
+});
+
+story('a text goes to another node before its request to a hanging one has timed out', 2, async cast => {
+  const { world, b, ada, club } = cast;
+  await say(ada, club);
+  const hanging = new Map<string, AbortSignal>();
+  const reached: string[] = [];
+  let hadTimedOut: boolean | undefined;
+  ada.filters.push(async ({ url, init: { signal }, line }, pass) => {
+    if (world.servers.at(url) === b) {
+      hadTimedOut ??= hanging.get('text')!.aborted;
+      reached.push(line);
+      return pass();
+    }
+    hanging.set(MESSAGE.test(line) ? 'text' : line, signal!);
+    await once(signal!, 'abort');
+    throw signal!.reason;
+  });
+
+  await deeds.write(ada, club);
+  for (const request of ['text', 'GET /node']) {
+    await until(() => hanging.has(request), `the request "${request}"`);
+    await world.clock.skip(2.5 * SECOND);
+  }
+
+  await until(() => reached.some(line => MESSAGE.test(line)), 'the text at the other node');
+  assert.equal(hadTimedOut, false);
+});

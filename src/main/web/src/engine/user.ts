@@ -253,10 +253,14 @@ export class User {
     this.session.background(exchangeKeys(this, end));
     const { session, people, roster, groups, chats, ingest, status, contacts, board } = this;
     this.outbox.start(end);
+    const list = new ChatList(session, people, roster, groups, chats, ingest, this.grants);
     const stops = [
       watchAwaitedKeys(session, status, people, end),
-      new ChatList(session, people, roster, groups, chats, ingest).start(board),
-      this.backfill.start(status, this.room.isFull),
+      list.start(board),
+      this.backfill.start(
+        status,
+        computed(() => this.room.isFull.value || list.isBusy.value),
+      ),
       watchLostJoins(session, status, groups, () => this.sync.admitted()),
       watchReadPositions(session, board.isLive, chats),
       watchPush(session, board.isLive),

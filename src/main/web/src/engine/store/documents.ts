@@ -495,6 +495,8 @@ export interface Group {
   readonly ops: readonly (Op | WireOp)[];
   /** The cursor for fetching newer ops; empty to fetch all. */
   readonly cursor: string;
+  /** Whether events have brought ops that are after the cursor. A node would refuse a message that names it. */
+  readonly isCursorOld?: true | undefined;
   /** Whether the node reports heads that don't follow from the ops that it delivered. */
   readonly withheld: boolean;
   /** The heads that the node reported last, as one text. */

@@ -8,6 +8,7 @@ import { DAY, MINUTE } from '../base/time';
 import { whileDue } from '../base/while-due';
 import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
+import { require } from '../protocol/wire';
 import { addCovered } from '../store/coverage';
 import type { Status } from '../store/status';
 import { type History, MAX_COMPARED, type Wanted } from './history';
@@ -20,8 +21,18 @@ import type { Session } from './session';
 const PAGE = 250;
 const FIRST_PAGE = 20;
 
+/** How many chats fetch a page at the same time. */
+const PAGES_AT_ONCE = 4;
+const FIRST_PAGES_AT_ONCE = 16;
+
 /** How often a page that stays open notes that it has everything. */
 const NOTE_EVERY_MS = 10 * MINUTE;
+
+interface Due extends Wanted {
+  readonly rank: number;
+  /** 1 after the chat's first page, else 0. */
+  readonly isBegun: number;
+}
 
 export class Backfill {
   /** From when on a chat is still to be compared; undefined if nothing is left to do. */
@@ -52,9 +63,12 @@ export class Backfill {
     private readonly openChat: () => ChatId | undefined,
   ) {}
 
-  /** Returns how to stop. */
-  start(status: ReadonlySignal<Status>, isFull: ReadonlySignal<boolean>): () => void {
-    const canFetch = computed(() => status.value.state === 'live' && !isFull.value);
+  /**
+   * Returns how to stop.
+   * @param mustWait whether the storage is full, or the list is being read
+   */
+  start(status: ReadonlySignal<Status>, mustWait: ReadonlySignal<boolean>): () => void {
+    const canFetch = computed(() => status.value.state === 'live' && !mustWait.value);
     const hasEverything = computed(
       () =>
         canFetch.value &&
@@ -69,35 +83,45 @@ export class Backfill {
 
   /** Goes on until only chats are left that have failed. Returns whether none has. */
   private async fetchAll(signal: AbortSignal): Promise<boolean> {
-    const { env, store } = this.session;
     const failed = new Set<ChatId>();
-    for (let due; !signal.aborted && (due = this.inOrder().filter(({ id }) => !failed.has(id))).length > 0;) {
-      const { id } = due[0]!;
-      const compared = due.filter(one => this.history.needsComparing(one.id)).slice(0, MAX_COMPARED);
-      try {
-        if (compared[0]?.id === id) await this.history.compare(compared);
-        else {
-          const limit = syncedFrom(this.session, store.tables.chat.at(id).peek()!) ? PAGE : FIRST_PAGE;
-          const page = await this.history.step(
-            due[0]!,
-            limit,
-            pacer(env, () => store.db.activity.settled()),
-          );
-          // A hostile node could send empty pages for ever.
-          if (page?.next && page.messages.length === 0) failed.add(id);
-        }
-      } catch (e) {
-        if (e instanceof DOMException) throw e; // The device's storage has failed.
-        reportIfUnexpected(env, e);
-        failed.add(id);
-        if (hasCode(e, 'rate_limited') || (compared[0]?.id === id && isTemporary(e))) break;
+    let mustPause = false;
+    const fail = (id: ChatId, e: unknown): void => {
+      if (e instanceof DOMException) throw e; // The device's storage has failed.
+      reportIfUnexpected(this.session.env, e);
+      failed.add(id);
+      mustPause ||= hasCode(e, 'rate_limited');
+    };
+    while (!signal.aborted && !mustPause) {
+      const due = this.inOrder().filter(({ id }) => !failed.has(id));
+      const first = due[0];
+      if (!first) break;
+      const compared = due.filter(({ id }) => this.history.needsComparing(id));
+      if (compared[0] === first)
+        await this.history.compare(compared.slice(0, MAX_COMPARED)).catch(e => {
+          fail(first.id, e);
+          mustPause ||= isTemporary(e);
+        });
+      else {
+        const next = due.filter(
+          one => one.rank === first.rank && one.isBegun === first.isBegun && !compared.includes(one),
+        );
+        const some = next.slice(0, first.isBegun ? PAGES_AT_ONCE : FIRST_PAGES_AT_ONCE);
+        await Promise.all(some.map(one => this.fetchPage(one).catch(e => fail(one.id, e))));
       }
     }
     return failed.size === 0;
   }
 
+  private async fetchPage(due: Due): Promise<void> {
+    const { env, store } = this.session;
+    const pause = pacer(env, () => store.db.activity.settled());
+    const page = await this.history.step(due, due.isBegun ? PAGE : FIRST_PAGE, pause);
+    // A hostile node could send empty pages for ever.
+    require(!page?.next || page.messages.length > 0, 'an empty page');
+  }
+
   /** Strangers come last, so that they cannot delay the others. */
-  private inOrder(): Wanted[] {
+  private inOrder(): Due[] {
     const all = this.unfinished.peek().map(id => {
       const chat = this.session.store.tables.chat.at(id).peek()!;
       const from = syncedFrom(this.session, chat);

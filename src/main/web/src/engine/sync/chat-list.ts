@@ -1,8 +1,8 @@
 /** Reads the node's list of conversations after events were missed. It finds new chats, and brings the previews. */
-import { computed } from '@preact/signals';
-import type { ChatId } from '../../model';
+import { computed, signal } from '@preact/signals';
+import type { Address, ChatId } from '../../model';
 import { withJitter } from '../base/environment';
-import { reportIfUnexpected } from '../base/errors';
+import { reportIfUnexpected, tolerate } from '../base/errors';
 import { severalAtOnce } from '../base/lists';
 import { MINUTE } from '../base/time';
 import { whileDue } from '../base/while-due';
@@ -12,6 +12,7 @@ import { accepts, unreadAfter } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
 import { type Chats, newChat, withReadings } from './chats';
+import type { GrantReader } from './e2ee/grant-reader';
 import type { Groups } from './groups';
 import { floorOf, isComplete } from './history-state';
 import type { Ingest } from './ingest';
@@ -26,10 +27,12 @@ import type { StatusBoard } from './status';
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 2 * MINUTE;
 
-/** How many chats are taken at a time, so that a slow group holds up no other. */
-const AT_ONCE = 3;
+/** How many chats are taken at a time. Most need a request for their ops or their keys. */
+const AT_ONCE = 32;
 
 export class ChatList {
+  /** Whether the previews of a page of the list are being stored. They come before all other messages. */
+  readonly isBusy = signal(false);
   private pauseMs = FIRST_PAUSE_MS;
 
   constructor(
@@ -39,6 +42,7 @@ export class ChatList {
     private readonly groups: Groups,
     private readonly chats: Chats,
     private readonly ingest: Ingest,
+    private readonly grants: GrantReader,
   ) {}
 
   private get tables() {
@@ -48,7 +52,7 @@ export class ChatList {
   /** Reads the list whenever that is due. Returns how to stop. */
   start(board: StatusBoard): () => void {
     const { env } = this.session;
-    const isDue = computed(() => board.isLive.value && !this.tables.node.get('current')?.listed);
+    const isDue = computed(() => board.isListening.value && !this.tables.node.get('current')?.listed);
     return whileDue(this.session, isDue, async () => {
       const epoch = this.session.store.epoch.peek();
       try {
@@ -82,16 +86,23 @@ export class ChatList {
     this.session.background(roster);
     for await (const { conversations } of this.pages()) {
       const listed = conversations.filter(one => this.isWellFormed(one));
-      await this.createDialogs(listed);
-      // A dialog needs no ops.
-      const inOrder = [...listed.filter(({ peer }) => peer), ...listed.filter(({ peer }) => !peer)];
-      await severalAtOnce(inOrder, AT_ONCE, one => this.take(one).catch(skip));
+
+      const name = (people: readonly (Address | undefined)[]): Promise<unknown> =>
+        this.people
+          .askAll(people.filter(isAddress).filter(one => !this.tables.person.at(one).peek()))
+          .catch(e => skip(e) ?? (failure ??= e));
+      this.isBusy.value = true;
+      await this.createDialogs(listed)
+        .then(() =>
+          Promise.all([
+            name(listed.map(({ peer, last }) => peer ?? last?.author)),
+            severalAtOnce(listed, AT_ONCE, one => this.take(one).catch(skip)),
+          ]),
+        )
+        .finally(() => (this.isBusy.value = false));
       const chats = listed.flatMap(({ chat_id: id }) => this.tables.chat.at(id).peek() ?? []);
       chats.forEach(({ id }) => unlisted.delete(id));
-      const named = chats.flatMap(({ peer, last, addedBy }) => peer ?? [last?.author ?? [], addedBy ?? []].flat());
-      await this.people
-        .askAll(named.filter(one => !this.tables.person.at(one).peek()))
-        .catch(e => skip(e) ?? (failure ??= e));
+      await name(chats.flatMap(({ peer, last, addedBy }) => (peer ? [] : [last?.author, addedBy])));
     }
     await this.tellAgain(unlisted);
     // Events of identities may have been missed too.
@@ -127,9 +138,13 @@ export class ChatList {
   }
 
   private async take(listed: WireConversation): Promise<void> {
-    const { chat_id: id, peer, last } = listed;
+    const { chat_id: id, kind, peer, last } = listed;
     const stored = () => this.tables.chat.at(id).peek();
-    if (!peer && (!stored()?.role || stored()!.joinLost)) await this.groups.refresh(id);
+    if (!peer && (!stored()?.role || stored()!.joinLost)) {
+      // The preview will need a key, so that is asked for at the same time.
+      const keys = last && this.grants.readPage({ id, kind }).catch(tolerate(this.session.env));
+      await Promise.all([this.groups.refresh(id), keys]);
+    }
     const chat = stored();
     if (!chat) return;
     const isKnown = !last || last.msg_id === chat.last?.id;

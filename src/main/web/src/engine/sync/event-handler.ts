@@ -92,7 +92,7 @@ export class EventHandler {
   private async takeGroupOps(id: ChatId, events: readonly WireMember[]): Promise<void> {
     const { self, background } = this.session;
     const known = new Set((await this.tables.group.read(id))?.ops.map(({ op_id }) => op_id));
-    const { ops } = await this.groups.add(id, events);
+    const { ops } = await this.groups.arrived(id, events);
     const last = events.at(-1)!;
     if (last.standing === null) {
       // The node may have voided the user's join, which no op on this device need show. A known op was handed back.

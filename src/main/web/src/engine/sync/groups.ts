@@ -23,7 +23,7 @@ const MAX_PAGES = 50;
 const MAX_LISTING_NODES = 15;
 
 const hasSameListing = (one: Group, other: Group): boolean =>
-  one.cursor === other.cursor && one.withheld === other.withheld && one.heads === other.heads;
+  (['cursor', 'isCursorOld', 'withheld', 'heads'] as const).every(field => one[field] === other[field]);
 
 export class Groups {
   private readonly fetching = new Map<ChatId, Promise<Group>>();
@@ -135,8 +135,17 @@ export class Groups {
       const state = resolved(old.ops);
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
       // If ops were withheld, the cursor would skip them for ever.
-      return { ...old, cursor: withheld ? '' : cursor, withheld, heads: heads.slice(0, MAX_HEADS).join() };
+      const listing = { cursor: withheld ? '' : cursor, withheld, heads: heads.slice(0, MAX_HEADS).join() };
+      return { ...old, ...listing, isCursorOld: undefined };
     });
+  }
+
+  /** Stores ops from the event stream. */
+  async arrived(chat: ChatId, ops: readonly WireOp[]): Promise<Group> {
+    const before = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
+    return this.add(chat, ops, group =>
+      group.ops.length > before.ops.length ? { ...group, isCursorOld: true } : group,
+    );
   }
 
   /** Stores the ops with valid signatures, and drops the others. A known op gets the node's stamp. */

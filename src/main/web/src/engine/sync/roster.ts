@@ -78,7 +78,7 @@ export class Roster {
       (await this.inTurn(async () => {
         // Only a request brings the further leaves of a key that has named a successor.
         if (events.some(successorIn) || !(await this.tables.group.read(id))) return false;
-        const { ops } = await this.groups.add(id, events);
+        const { ops } = await this.groups.arrived(id, events);
         const state = resolved(ops);
         const ends = new Set(state?.grants.map(({ endedBy }) => endedBy?.op_id));
         await this.derive(id);
@@ -134,6 +134,15 @@ export class Roster {
   private async fetch(): Promise<KeyChanges> {
     const { id } = this;
     if (!id) throw new Refusal({ code: 'not_invited' });
+    const [leaves] = await Promise.all([this.fetchLeaves(), this.groups.fetchRoster(id)]);
+    const { ops } = await this.groups.add(id, leaves);
+    await (resolved(ops) ? this.derive(id) : this.believeNode(id));
+    this.groups.require(id, ops);
+    return changesOf(id, ops)!;
+  }
+
+  /** The leaves that name a successor. The roster's ops have only the first one of each key. */
+  private async fetchLeaves(): Promise<WireOp[]> {
     const leaves: WireOp[] = [];
     for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
       const page = await this.session.api.get<{ ops: WireOp[]; next: unknown }>(
@@ -143,11 +152,7 @@ export class Roster {
       if (!isAddress(page.next)) break;
       after = `&after=${page.next}`;
     }
-    await this.groups.fetchRoster(id);
-    const { ops } = await this.groups.add(id, leaves);
-    await (resolved(ops) ? this.derive(id) : this.believeNode(id));
-    this.groups.require(id, ops);
-    return changesOf(id, ops)!;
+    return leaves;
   }
 
   private async believeNode(id: ChatId): Promise<void> {

@@ -31,6 +31,8 @@ export const statusOf = (wire: WireStatus): Partial<Status> => ({
 export class StatusBoard {
   readonly status: Signal<Status> = signal(CONNECTING);
   readonly isLive = computed(() => this.status.value.state === 'live');
+  /** Whether the stream brings all that is new. The page goes live a little later, when it can send too. */
+  readonly isListening = signal(false);
   private readonly problems = new Map<string, Problem>();
 
   constructor(

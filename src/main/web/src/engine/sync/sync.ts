@@ -2,7 +2,7 @@
 import type { NetworkState } from './network';
 import { fromJson, hex, Malformed } from '../base/bytes';
 import type { Cancel } from '../base/environment';
-import { reportIfUnexpected } from '../base/errors';
+import { reportIfUnexpected, tolerate } from '../base/errors';
 import { MINUTE } from '../base/time';
 import { isAddress, isHash, type WireSignal } from '../protocol/wire';
 import { forgetInvalid } from '../store/inventory';
@@ -19,6 +19,12 @@ import { type StatusBoard, statusOf, type WireStatus } from './status';
 
 /** By then the nodes behind a load balancer have what any of them had. */
 const SIBLINGS_AGREE_MS = MINUTE;
+
+/** The stream brings the oldest events first. With more missed ones than this, the lists have the newest texts sooner. */
+const MAX_MISSED = 200;
+
+/** Whether the stream has left events out: `skipped` if they were too many, `lost` if the node may lack records too. */
+type Gap = 'skipped' | 'lost' | undefined;
 
 export interface Parts {
   readonly session: Session;
@@ -44,7 +50,10 @@ export class Sync {
       parts.session.env,
       (signal, heard) => {
         const caughtUp = parts.session.activity.begin();
-        return this.listen(signal, heard, caughtUp).finally(caughtUp);
+        return this.listen(signal, heard, caughtUp).finally(() => {
+          parts.board.isListening.value = false;
+          caughtUp();
+        });
       },
       e => this.lost(e),
     );
@@ -104,37 +113,53 @@ export class Sync {
     return problem.code === 'not_invited' && !problem.lost;
   }
 
-  private async listen(signal: AbortSignal, heard: () => void, caughtUp: () => void): Promise<void> {
-    const { session, board, failover, network } = this.parts;
-    const info = await session.api.node(true);
+  /** Opens the stream, and meanwhile asks who the node is. It is not read until that is known. */
+  private async open(signal: AbortSignal): Promise<{ response: Response; peer: string; isResumed: boolean }> {
+    const { session, failover, network } = this.parts;
+    const { api, env } = session;
+    const known = this.node.at('current').peek();
+    const isKnown = known?.cursor !== undefined && known.peer === api.knownPeer;
+    const path = isKnown ? `/events?after=${known.cursor}&max_missed=${MAX_MISSED}` : '/events';
+    const asking = api.node(true);
+    const init = { signal, headers: { Accept: 'text/event-stream' } };
+    const opening = api.request('GET', path, '', init, api.knownPeer);
+    // Its failure counts below, unless the other request fails first.
+    opening.catch(() => undefined);
+    const info = await asking;
     await failover.answered(info);
     await network.noteAccess(info);
-    const peer = (this.peer = info.peer_id);
-    const known = this.node.at('current').peek();
-    const cursor = known?.peer === peer ? known.cursor : undefined;
-    const response = await session.api.request('GET', cursor ? `/events?after=${cursor}` : '/events', '', {
-      signal,
-      headers: { Accept: 'text/event-stream' },
-    });
+    this.peer = info.peer_id;
+    // A new device must know the roster before it reads the list.
+    if (!network.roster) await network.refreshIfPrivate().catch(tolerate(env));
+    return { response: await opening, peer: info.peer_id, isResumed: isKnown && known.peer === info.peer_id };
+  }
+
+  private async listen(signal: AbortSignal, heard: () => void, caughtUp: () => void): Promise<void> {
+    const { session, board } = this.parts;
+    const { response, peer, isResumed } = await this.open(signal);
     board.report('stream', undefined);
-    let [inbox, hasMissed] = [this.newInbox(), !cursor];
+    let inbox = this.newInbox();
+    let gap: Gap = isResumed ? undefined : 'lost';
     for await (const { id, type, data } of readEvents(response.body!, heard)) {
       const record = recordIn(data);
       if (type === 'end') return;
-      if (type === 'resync') [inbox, hasMissed] = [this.newInbox(), true];
-      else if (type === 'node') await this.takeStatus(record ?? {});
+      if (type === 'resync') {
+        inbox = this.newInbox();
+        gap = gap !== 'lost' && record?.reason === 'too_much' ? 'skipped' : 'lost';
+      } else if (type === 'node') await this.takeStatus(record ?? {});
       else if (type === 'signal') this.takeSignal(record);
       else if (type === 'ready') {
-        await session.activity.track(this.begin(peer, String(record?.node), id, hasMissed));
-        hasMissed = false;
+        await session.activity.track(this.begin(peer, String(record?.node), id, gap));
+        gap = undefined;
         inbox.pass(id);
+        board.isListening.value = true;
         session.background(this.goLive(inbox, signal));
         caughtUp();
       } else {
         const queue =
           type === 'identity' ? isAddress(record?.address) && PEOPLE : isHash(record?.chat_id) && record.chat_id;
         // Until the new epoch is stored, no cursor may say that nothing was missed.
-        const reached = hasMissed ? '' : id;
+        const reached = gap ? '' : id;
         if (queue) await inbox.add(queue, { type, record }, reached, data.length);
         else if (reached) inbox.pass(reached);
       }
@@ -170,19 +195,21 @@ export class Sync {
    * Called when the stream has delivered what it can. If events were missed, a new epoch begins only now: the stream
    * brings all that reaches the node after this, so a comparison that starts later leaves no gap.
    */
-  private async begin(peer: string, servedBy: string, cursor: string, hasMissed: boolean): Promise<void> {
+  private async begin(peer: string, servedBy: string, cursor: string, gap: Gap): Promise<void> {
     const { api, env, store } = this.parts.session;
     const { messageDays } = this.parts.board.status.peek();
     const known = this.node.at('current').peek();
     api.siblings.answered(servedBy);
     if (known && known.servedBy !== servedBy) await forgetInvalid(store.db);
     await this.node.change('current', old => {
-      if (!old || hasMissed) return { peer, servedBy, cursor, epoch: hex(env.random(8)), messageDays };
+      const epoch = gap || !old ? hex(env.random(8)) : old.epoch;
+      if (!old || gap === 'lost') return { peer, servedBy, cursor, epoch, messageDays };
+      const next = gap ? { ...old, cursor, epoch, listed: false } : old;
       // A sibling continues the stream, but may lack what only the other node had.
-      if (old.servedBy !== servedBy) return { ...old, servedBy, messageDays, checkedUpTo: undefined };
-      return old.messageDays === messageDays ? old : { ...old, messageDays };
+      if (old.servedBy !== servedBy) return { ...next, servedBy, messageDays, checkedUpTo: undefined };
+      return old.messageDays === messageDays ? next : { ...next, messageDays };
     });
-    if (hasMissed) this.lookAgainIfBalanced();
+    if (gap) this.lookAgainIfBalanced();
   }
 
   /** Behind a load balancer, the node that compares may lack what the stream's node had when the stream began. */
@@ -198,12 +225,11 @@ export class Sync {
   /** Messages are sent only after this: they may need ops that the node has lost, and replies need the user's key. */
   private async goLive(inbox: Inbox, signal: AbortSignal): Promise<void> {
     const { board, handBack, identity, network, session } = this.parts;
-    await handBack.opsReturned();
     const refreshed = network.refreshIfPrivate().then(
       () => board.report('start', undefined),
       e => (isTemporary(e) ? this.renew() : board.report('start', problemOf(session.env, e))),
     );
-    await Promise.all([refreshed, identity.checked()]);
+    await Promise.all([handBack.opsReturned(), refreshed, identity.checked()]);
     if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
   }
 }

@@ -40,6 +40,7 @@ import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
 import type { Written } from '../store/store';
 import type { Chats } from '../sync/chats';
+import type { Audiences } from '../sync/e2ee/audiences';
 import type { History } from '../sync/history';
 import { withShown } from '../sync/history-state';
 import { changesOf, discard } from '../sync/outbox';
@@ -70,6 +71,7 @@ export interface Parts {
   readonly actions: () => Promise<MessageActions>;
   readonly status: ReadonlySignal<Status>;
   readonly typing: Typing;
+  readonly audiences: Audiences;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
   readonly finder: Search;
@@ -518,7 +520,10 @@ export class ChatView implements Chat {
   }
 
   typed(): void {
-    if (this.parts.status.peek().state === 'live') this.parts.typing.send(this.id);
+    const { session, status, typing, audiences } = this.parts;
+    if (status.peek().state !== 'live') return;
+    typing.send(this.id);
+    session.background(audiences.prepare(this.id));
   }
 
   /** Keystrokes share a write that has not begun. With one write for each, a message would wait behind all of them. */

@@ -9,10 +9,12 @@ import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { WordsForm } from '../shared/words-form';
 import { Step } from './frame';
+import { usePreload } from './name-field';
 
 export function FromWords({ onBack }: { onBack: () => void }): JSX.Element {
   const { account } = useParley();
   const [unknown, setUnknown] = useState('');
+  usePreload();
   const restore = (words: string): Promise<void> =>
     account
       .startWithWords(words)

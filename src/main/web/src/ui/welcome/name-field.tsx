@@ -4,11 +4,15 @@ import { Field } from '../components/field';
 import { reportUnexpected } from '../shared/errors';
 import { t } from '../shared/texts';
 
-/** The name of a new account. While the user types it, the rest of the page is loaded. */
+/** Loads the rest of the page while the user is busy with a form. A failure is shown when the script is needed. */
+export function usePreload(isBusy = true): void {
+  useEffect(() => void (isBusy && import('../main-layout').catch(reportUnexpected)), [isBusy]);
+}
+
+/** The name of a new account. */
 export function useNewName(): [string, (name: string) => void] {
   const [name, setName] = useState('');
-  // A failure is shown when the script is needed.
-  useEffect(() => void (name && import('../main-layout').catch(reportUnexpected)), [name === '']);
+  usePreload(name !== '');
   return [name, setName];
 }
 

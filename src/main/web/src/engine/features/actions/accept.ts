@@ -1,6 +1,6 @@
 /** Moves a conversation to the list of those that the user has accepted. */
 import type { Address, ChatId } from '../../../model';
-import { tolerate } from '../../base/errors';
+
 import { hlcAt, laterHlc } from '../../protocol/records';
 import type { Chats } from '../../sync/chats';
 import type { Session } from '../../sync/session';
@@ -25,5 +25,5 @@ export async function acceptChat({ session, chats }: AcceptParts, id: ChatId): P
   await markAccepted(session, id);
   const chat = session.store.tables.chat.at(id).peek();
   await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'), true);
-  await chats.sendReadReceipts().catch(tolerate(session.env));
+  session.background(chats.sendReadReceipts());
 }

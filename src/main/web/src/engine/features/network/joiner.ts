@@ -100,6 +100,7 @@ export class Joiner {
     let chat: ChatId | undefined;
     await this.device.store.tabs.exclusively('join', async () => {
       try {
+        await asLink.node(true);
         const offer = await this.offerFor(link, asLink);
         if (offer.network?.for_nodes) throw new Refusal({ code: 'link_for_node' });
         if (networkName && offer.network) {
@@ -148,8 +149,7 @@ export class Joiner {
     const plan = lockOut && (await lockOut.planByLink(user!.session));
     const entropy = unhex(plan ? plan.entropy : (attempt!.entropy ?? ''));
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
-    await api.node(true);
-    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    if (asLink.isClockWrong) throw new Refusal({ code: 'clock', ms: asLink.clockErrorMs });
     try {
       await postJoin(api, asLink, offer);
     } catch (e) {
@@ -164,10 +164,8 @@ export class Joiner {
   /** Accepts the group or the dialog that the link leads to. */
   private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = activeUser(this.user);
-    await user.network.update();
-    user.reconnect();
+    await Promise.all([user.network.update().then(() => user.reconnect()), group && user.groups.refresh(group)]);
     if (group) {
-      await user.groups.refresh(group);
       if (!this.tables.chat.at(group).peek()?.role) throw new Refusal({ code: 'node_withholds', chat: group });
       await acceptChat(user, group);
       return group;

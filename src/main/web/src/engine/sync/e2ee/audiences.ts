@@ -1,5 +1,5 @@
 /** The audiences of the user's chats by what this device has verified, and the conditions that keep them current. */
-import { type Address, Refusal } from '../../../model';
+import { type Address, type ChatId, Refusal } from '../../../model';
 import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
 import { keyOf } from '../../protocol/identity';
@@ -58,7 +58,7 @@ export class Audiences {
       return { ...dialogAudience(users), ...(isOut && { readers: new Set([self]) }), conditions };
     }
     const stored = await store.tables.group.read(id);
-    const { ops, cursor, withheld } = stored?.cursor ? stored : await this.groups.refresh(id);
+    const { ops, cursor, withheld } = stored?.cursor ? stored : await this.groups.fetch(id);
     const state = this.groups.require(id, ops);
     if (withheld) throw new Refusal({ code: 'node_withholds', chat: id });
     const gone = roster ? [] : this.roster.goneAmong([...membersOf(state).keys()]);
@@ -75,6 +75,13 @@ export class Audiences {
 
   publicKeyOf(user: Address): Uint8Array | undefined {
     return keyOf(identityOf(this.session.store.tables.person.at(user).peek()));
+  }
+
+  /** Renews the conditions that events have outdated, so that the next message is not refused first. */
+  async prepare(chat: ChatId): Promise<void> {
+    const { group } = this.session.store.tables;
+    const [ofChat, ofRoster] = await Promise.all([group.read(chat), group.read(this.roster.id ?? '')]);
+    await Promise.all([ofChat?.isCursorOld && this.groups.fetch(chat), ofRoster?.isCursorOld && this.roster.refresh()]);
   }
 
   /** Fetches what is new about a chat's readers: all of it, or what a refusal says has changed. */

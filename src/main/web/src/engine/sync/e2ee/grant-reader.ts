@@ -17,7 +17,8 @@ import type { Session } from '../session';
 import type { Audiences } from './audiences';
 import { type KeyStore, storedKey } from './key-store';
 
-const PAGE = 16;
+/** The newest grants usually have the key that is missing, and one of a large group has 24 KB. */
+const [FIRST_PAGE, PAGE] = [4, 16];
 /** A hostile node could send pages for ever. */
 const MAX_PAGES = 1_000;
 /** A grant that names more unknown ops than this does not say what a device must know to pass its keys on. */
@@ -72,11 +73,12 @@ export class GrantReader {
   }
 
   private async fetchPage(chat: ChatAddress, search: Search): Promise<void> {
+    const limit = search.next ? PAGE : FIRST_PAGE;
     const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: string | null }>(
-      `${pathOf(chat)}/messages?to=${this.session.self}&limit=${PAGE}${search.next && `&after=${search.next}`}`,
+      `${pathOf(chat)}/messages?to=${this.session.self}&limit=${limit}${search.next && `&after=${search.next}`}`,
     );
     require(Array.isArray(messages), 'a list of messages');
-    await this.take(chat, messages.slice(0, PAGE));
+    await this.take(chat, messages.slice(0, limit));
     search.next = next && ++search.pages < MAX_PAGES ? next : null;
   }
 
@@ -93,7 +95,7 @@ export class GrantReader {
     const genuine = await keepValid(env, unread, wire => checkMessage(wire, self), pause);
     const grants = genuine.filter(({ to }) => to?.includes(self));
     if (grants.length === 0) return;
-    const audience = await this.audiences?.of(chat).catch(tolerate(env));
+    const audience = chat.peer ? undefined : await this.audiences?.of(chat).catch(tolerate(env));
     const keys: StoredKey[] = [];
     // Of too many keys, the store keeps those that were added last.
     for (const wire of grants.sort((a, b) => a.ts - b.ts)) {

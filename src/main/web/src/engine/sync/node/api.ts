@@ -11,6 +11,7 @@ import type { NodeAddress } from '../../store/documents';
 import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
+const SLOW_MS = 2_500;
 /** The node accepts signatures that are up to 30 seconds old. */
 const MAX_CLOCK_ERROR_MS = 20_000;
 /**
@@ -117,6 +118,8 @@ type Outgoing = Omit<RequestInit, 'headers'> & { readonly headers?: Record<strin
 export class Api {
   /** The requests in progress. A stream counts until its headers have arrived. */
   readonly activity = new Activity();
+  /** Is called when a request has waited long for its answer. */
+  onSlow = (): void => undefined;
   private info: Promise<NodeInfo> | undefined;
   /** The peer id of the other node that `info` is about. */
   private infoOf: string | undefined;
@@ -142,13 +145,20 @@ export class Api {
     return this.away()?.url ?? this.base;
   }
 
+  /** The peer id that the node in use had at an earlier visit. */
+  get knownPeer(): string | undefined {
+    return this.away()?.peer ?? this.siblings.remembered();
+  }
+
   get isAway(): boolean {
     return this.away() !== undefined;
   }
 
   /** Requests of another key, which go to the same node. */
   signedBy(signer: Signer): Api {
-    return new Api(this.env, this.base, signer, this.away, undefined, this.siblings);
+    const api = new Api(this.env, this.base, signer, this.away, undefined, this.siblings);
+    [api.info, api.infoOf, api.clockError] = [this.info, this.infoOf, this.clockError];
+    return api;
   }
 
   /** Fails the requests that are running, because their node is no longer used. */
@@ -205,16 +215,20 @@ export class Api {
     return this.activity.track(jsonOf<T>(await this.request('POST', path, JSON.stringify(body))));
   }
 
-  /** Sends a signed request; resolves when the headers of the response have arrived. */
+  /**
+   * Sends a signed request; resolves when the headers of the response have arrived.
+   * @param peer the peer id to try first, which saves asking for it
+   */
   async request(
     method: 'GET' | SignedWrite['method'],
     path: string,
     body: string | Binary = '',
     init: Outgoing = {},
+    peer?: string,
   ): Promise<Response> {
     for (let attempt = 0; ; attempt++) {
       const { url } = this;
-      const { peer_id: node } = await this.node(attempt > 0);
+      const node = attempt === 0 && peer ? peer : (await this.node(attempt > 0)).peer_id;
       const correction = Math.max(-MAX_CORRECTION_MS, Math.min(this.clockError, MAX_CORRECTION_MS));
       const ts = Math.round(this.env.now() + correction);
       const signature = await this.sign(
@@ -303,6 +317,7 @@ export class Api {
   }
 
   private async fetchOnce(path: string, init: Outgoing): Promise<Response> {
+    const cancelTimer = this.env.after(SLOW_MS, this.onSlow);
     let response: Response;
     try {
       response = await fetch(this.url.replace(/\/$/, '') + path, {
@@ -313,6 +328,8 @@ export class Api {
       });
     } catch (e) {
       throw new Unreachable(`no answer to ${init.method ?? 'GET'} ${path.split('?')[0]}`, { cause: e });
+    } finally {
+      cancelTimer();
     }
     const written = response.headers.get('x-written');
     if (written) this.siblings.wrote(this.signer.address, written);

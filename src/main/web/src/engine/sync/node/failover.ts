@@ -3,18 +3,17 @@ import { blake3 } from '@noble/hashes/blake3.js';
 import { computed, effect } from '@preact/signals';
 import type { Time } from '../../../model';
 import { hex, utf8 } from '../../base/bytes';
-import { type Cancel, timeoutSignal, within } from '../../base/environment';
+import { timeoutSignal, within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { whileDue } from '../../base/while-due';
 import type { NetworkState, WireNode } from '../network';
 import type { Session } from '../session';
 import type { KnownNode, NodeList } from '../../store/documents';
 import { Api, ApiError, type NodeInfo, Unreachable } from './api';
 import { Siblings } from './siblings';
 
-/** How often the node in use is asked. A stream stays silent for much longer when its node hangs. */
-const WATCH_MS = 4_000;
-/** The same for a hidden page, and while no node answers. It is also how often the page's own node is tried again. */
-const SLOW_WATCH_MS = 15_000;
+/** The page's own node is tried again after a quarter of the time for which it has been gone, within these limits. */
+const [SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS] = [15_000, 300_000];
 /** If the node in use has not answered by then, the others are asked too, and the first answer decides. */
 const HEAD_START_MS = 2_500;
 const PROBE_MS = 10_000;
@@ -29,7 +28,7 @@ const isFailure = (e: unknown): boolean => !(e instanceof ApiError) || e.status 
 export class Failover {
   private checking: Promise<void> | undefined;
   private learning = Promise.resolve();
-  private cancelWatch: Cancel | undefined;
+
   /** Whether the node in use must serve a signed request, since it has failed one. */
   private isSuspect = false;
   private triedHome = 0;
@@ -52,7 +51,10 @@ export class Failover {
     return othersIn(this.list, this.session.api.base);
   }
 
-  /** Watches the node in use, and calls `switched` whenever the page goes on at another. Returns how to stop. */
+  /**
+   * Looks for another node whenever a request is slow or fails, and calls `switched` if the page goes on there. Returns
+   * how to stop.
+   */
   start(switched: () => void): () => void {
     const peer = computed(() => this.table.get('current')?.away?.peer);
     let last = peer.peek();
@@ -62,12 +64,14 @@ export class Failover {
         last = peer.value;
       }),
       this.network.nodes.subscribe(nodes => nodes && this.learn(() => this.learnRoster(nodes))),
+      whileDue(
+        this.session,
+        computed(() => peer.value !== undefined),
+        () => this.tryHome(),
+      ),
     ];
-    this.session.background(this.check());
-    return () => {
-      stops.forEach(stop => stop());
-      this.cancelWatch?.();
-    };
+    this.session.api.onSlow = () => this.session.background(this.check());
+    return () => stops.forEach(stop => stop());
   }
 
   /** Called when a request has failed. */
@@ -97,25 +101,15 @@ export class Failover {
   }
 
   private check(): Promise<void> {
-    this.checking ??= this.choose()
-      .catch(tolerate(this.session.env, false))
-      .then(hasNode => {
-        this.checking = undefined;
-        this.cancelWatch?.();
-        const pause = hasNode && !globalThis.document?.hidden ? WATCH_MS : SLOW_WATCH_MS;
-        if (!this.end.aborted)
-          this.cancelWatch = this.session.env.after(pause, () => this.session.background(this.check()));
-      });
-    return this.checking;
+    return (this.checking ??= this.choose()
+      .catch(tolerate(this.session.env))
+      .finally(() => (this.checking = undefined)));
   }
 
-  /** Returns whether some node works. */
-  private async choose(): Promise<boolean> {
+  private async choose(): Promise<void> {
     const away = this.list?.away;
     const others = this.others.filter(({ peer }) => peer !== away?.peer);
-    if (!away && others.length === 0) return true;
-    if (away && Math.abs(this.session.env.now() - this.triedHome) >= SLOW_WATCH_MS)
-      this.session.background(this.tryHome());
+    if (this.end.aborted || (!away && others.length === 0)) return;
     let works = false;
     const present = this.probe(away, this.isSuspect).then(
       () => void (works = true),
@@ -134,10 +128,9 @@ export class Failover {
       errors.forEach(e => reportIfUnexpected(this.session.env, e));
       return null;
     });
-    if (chosen === null) return false;
+    if (chosen === null) return;
     this.isSuspect = false;
     if (chosen !== away) await this.use(chosen, away);
-    return true;
   }
 
   /**
@@ -167,12 +160,18 @@ export class Failover {
     return info;
   }
 
-  /** Returns to the page's own node if that works and has caught up. */
-  private async tryHome(): Promise<void> {
-    this.triedHome = this.session.env.now();
-    const info = await this.probe(undefined, true).catch(tolerate(this.session.env));
+  /** Returns to the page's own node if that works and has caught up. The result is the pause until the next attempt. */
+  private async tryHome(): Promise<number> {
+    const { env } = this.session;
+    const goneMs = this.triedHome - (this.list?.switched ?? 0);
+    const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(SHORTEST_PAUSE_MS, goneMs / 4));
+    const waitedMs = Math.abs(env.now() - this.triedHome);
+    if (waitedMs < pauseMs) return pauseMs - waitedMs;
+    this.triedHome = env.now();
+    const info = await this.probe(undefined, true).catch(tolerate(env));
     const away = this.list?.away;
     if (away && info && !info.network.catching_up) await this.use(undefined, away);
+    return pauseMs;
   }
 
   /** Changes nothing if the page has left `from` meanwhile, or the roster has removed the node. */

@@ -30,7 +30,7 @@ export class Siblings {
   /** @param remembered the peer id that an earlier visit has signed for */
   constructor(
     private readonly env: Environment,
-    private readonly remembered: () => string | undefined = () => undefined,
+    readonly remembered: () => string | undefined = () => undefined,
   ) {}
 
   /** The peer id to sign for. Siblings accept each other's, so the page keeps one, and sees no change of node. */
