@@ -30,7 +30,8 @@ import {
   withoutAdmin,
 } from './key-stories';
 import { addressOf, browser, closeAll, closeTabs, environmentOf, openGroup, restored, say, texts } from './people';
-import { apiOf, codeOf, joinedApi } from './private-network';
+import { apiOf, codeOf } from './private-network';
+import { joinedApi } from './crowd';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);

@@ -1,13 +1,12 @@
 /** What people do in a private network. */
 import { computed } from '@preact/signals';
-import { JoinLink } from 'engine/features/network/link';
 import { codeIn } from 'engine/features/network/pending-link';
 import { Api } from 'engine/sync/node/api';
-import { signOp } from 'engine/sync/op-sender';
-import { keySigner, newPrivateKey } from 'engine/protocol/signing';
+import { keySigner } from 'engine/protocol/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
-import { env, random } from './environment';
+import { joinedApi } from './crowd';
+import { env } from './environment';
 import { browser, connected, signingKeyOf } from './people';
 import { until } from './wait.mjs';
 
@@ -38,19 +37,3 @@ export async function apiOf(one: Parley, node: string): Promise<Api> {
 
 export const joinQuietly = async (...args: Parameters<typeof joinedApi>): Promise<Address> =>
   (await joinedApi(...args)).signer.address;
-
-/** Joins with a new key that has no page. */
-export async function joinedApi(link: Pick<Link, 'url'>, role: 'member' | 'node' = 'member'): Promise<Api> {
-  const { signer, form, lead } = JoinLink.parse(codeOf(link));
-  const node = link.url!.split('#')[0]!;
-  const [asLink, api] = [new Api(env, node, signer), new Api(env, node, keySigner(newPrivateKey(random)))];
-  const { network, group } = await asLink.get<any>(form === 'group' ? `/invitation?group=${lead}` : '/invitation');
-  const ops = [];
-  for (const { chat_id, kind, op_id } of [network, group].filter(Boolean)) {
-    const add = { op: 'add', target: api.signer.address, role, kind, prev: [op_id] } as const;
-    const { prev, ts, sig } = (await signOp(asLink, chat_id, add)).signed;
-    ops.push({ chat_id, kind, role, prev, ts, sig });
-  }
-  await api.post('/join', { invitation: signer.address, ops });
-  return api;
-}

@@ -7,14 +7,14 @@ import type { AddressInfo, Socket } from 'node:net';
  */
 export async function startProxy(
   node: string | readonly string[],
-  answers: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
+  answers: (request: IncomingMessage, response: ServerResponse) => boolean | Promise<boolean> = () => false,
 ) {
   const sockets = new Set<Socket>();
   const nodes = [node].flat();
   let turn = 0;
   let cut = false;
-  const server = createServer((incoming, answer) => {
-    if (answers(incoming, answer)) return;
+  const server = createServer(async (incoming, answer) => {
+    if (await answers(incoming, answer)) return;
     const { hostname, port } = new URL(nodes[turn++ % nodes.length]!);
     const outgoing = request(
       { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers },

@@ -12,16 +12,11 @@ export const TARGET = join(ROOT, 'target');
 export const REPORTS = join(TARGET, 'web-reports');
 const BUNDLES = join(TARGET, 'web-tests');
 
-/** Returns the files, each with the `script` that Node.js runs: TypeScript is bundled. */
-export async function prepareScripts(files) {
-  const isTypeScript = ({ path }) => path.endsWith('.ts');
+/** Bundles TypeScript of the tests, for Node.js unless the options of esbuild say otherwise. */
+export async function bundle(options) {
   install();
-  if (!files.every(isTypeScript)) install(join(TESTS, 'browser'));
   const { build } = await import(pathToFileURL(join(CLIENT, 'node_modules/esbuild/lib/main.js')).href);
   await build({
-    entryPoints: files.filter(isTypeScript).map(({ name, path }) => ({ in: join(TESTS, path), out: name })),
-    outdir: BUNDLES,
-    outExtension: { '.js': '.mjs' },
     bundle: true,
     platform: 'node',
     format: 'esm',
@@ -42,6 +37,18 @@ export async function prepareScripts(files) {
       SOURCES: JSON.stringify(join(CLIENT, 'src')),
     },
     logLevel: 'warning',
+    ...options,
+  });
+}
+
+/** Returns the files, each with the `script` that Node.js runs: TypeScript is bundled. */
+export async function prepareScripts(files) {
+  const isTypeScript = ({ path }) => path.endsWith('.ts');
+  if (!files.every(isTypeScript)) install(join(TESTS, 'browser'));
+  await bundle({
+    entryPoints: files.filter(isTypeScript).map(({ name, path }) => ({ in: join(TESTS, path), out: name })),
+    outdir: BUNDLES,
+    outExtension: { '.js': '.mjs' },
   });
   return files.map(file => ({
     ...file,

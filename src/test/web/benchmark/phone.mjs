@@ -1,0 +1,137 @@
+// A browser with a phone's screen behind a mobile link, and the cost of what it does.
+import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { onDisk } from '../browser/browser.mjs';
+import { openPage } from '../browser/user.mjs';
+import { MobileLink } from './mobile-link.mjs';
+
+/** A page is at rest if it has made no request, and has hardly computed, for this long. */
+const REST_MS = 1_500;
+const REST_CPU_S = 0.03;
+/** A page waits for the network if no thread of its browser wants to run at so many looks in a row. */
+const [LOOKS, LOOK_MS] = [15, 10];
+const TIMEOUT_MS = 180_000;
+
+/** Runs in the page before its own script. Playwright's waits would poll, which is late and costs the page CPU time. */
+function watchPage() {
+  window.longTasks = [];
+  new PerformanceObserver(list =>
+    window.longTasks.push(
+      ...list.getEntries().map(({ startTime, duration }) => ({ time: performance.timeOrigin + startTime, duration })),
+    ),
+  ).observe({ type: 'longtask' });
+  window.shows = (selector, texts) =>
+    new Promise(resolve => {
+      const check = () => {
+        const shown = [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+        if (!texts.every(text => shown.some(one => one.includes(text)))) return;
+        observer.disconnect();
+        resolve(Date.now());
+      };
+      const observer = new MutationObserver(check);
+      observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+      check();
+    });
+}
+
+/** The content of a file of Linux about a process or a thread; empty if that has ended. */
+function about(path) {
+  try {
+    return path.endsWith('/task') ? readdirSync(`/proc/${path}`) : readFileSync(`/proc/${path}`, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** Whether a thread of these processes computes, or waits for the processor or the disk. */
+const isWorking = pids =>
+  pids.some(pid => [...about(`${pid}/task`)].some(thread => /\) [RD] /.test(about(`${pid}/task/${thread}/stat`))));
+
+export class Phone {
+  page;
+  #devTools;
+
+  constructor(profile, link) {
+    this.profile = profile;
+    this.link = link;
+  }
+
+  static async at(node, profile, countsTrips) {
+    return new Phone(profile, await MobileLink.to(node, countsTrips));
+  }
+
+  /** Starts the browser, with the data that it had before. */
+  async switchOn() {
+    const browser = onDisk(this.profile, ['--ignore-certificate-errors']);
+    this.page = await openPage(browser, 'about:blank', { phone: true });
+    this.page.setDefaultTimeout(TIMEOUT_MS);
+    await this.page.addInitScript(watchPage);
+    this.#devTools = await this.page.context().newCDPSession(this.page);
+    await this.#devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+    if (this.link.countsTrips) void this.#makeRoundTrips(this.page);
+  }
+
+  /** Lets the held requests pass whenever the page can do nothing else. */
+  async #makeRoundTrips(page) {
+    while (!page.isClosed()) {
+      const pids = readdirSync('/proc').filter(pid => about(`${pid}/cmdline`).includes(this.profile));
+      let looks = 0;
+      while (looks < LOOKS && !this.link.awaitsNode && !isWorking(pids)) await sleep(LOOK_MS, looks++);
+      if (looks === LOOKS) this.link.makeRoundTrip();
+      else await sleep(5 * LOOK_MS);
+    }
+  }
+
+  switchOff() {
+    return this.page?.context().close();
+  }
+
+  load(fragment = '') {
+    return this.page.goto(this.link.url + fragment, { waitUntil: 'commit' });
+  }
+
+  /** Resolves with the time at which each of the texts is in one of the elements. */
+  shows(selector, ...texts) {
+    return this.page.evaluate(args => window.shows(...args), [selector, texts.length > 0 ? texts : ['']]);
+  }
+
+  /** Resolves with the time at which the page has come to rest. */
+  async rests() {
+    for (let [since, cpu] = [Date.now(), await this.#cpu()]; ;) {
+      await sleep(100);
+      const now = await this.#cpu();
+      if (this.link.isBusy || now - cpu > REST_CPU_S) [since, cpu] = [Date.now(), now];
+      if (Date.now() - since > REST_MS) return since;
+    }
+  }
+
+  /** The CPU seconds of the page's main thread. They count from the load of the page. */
+  async #cpu() {
+    const { metrics } = await this.#devTools.send('Performance.getMetrics');
+    return metrics.find(({ name }) => name === 'ThreadTime').value;
+  }
+
+  /** Returns a function that tells the cost from now until a time that has just passed. */
+  async startMeter() {
+    const cpu = this.page.url() === 'about:blank' ? 0 : await this.#cpu();
+    const from = Date.now();
+    return async to => {
+      const cpuSeconds = (await this.#cpu()) - cpu;
+      const tasks = await this.page.evaluate(() => window.longTasks);
+      const durations = tasks.filter(({ time }) => time >= from && time <= to).map(({ duration }) => duration);
+      return {
+        ms: to - from,
+        ...this.link.costBetween(from, to),
+        cpuSeconds,
+        longestTaskMs: Math.max(0, ...durations),
+      };
+    };
+  }
+
+  /** The CPU seconds of a function in the page. */
+  async cpuOf(work, argument) {
+    const before = await this.#cpu();
+    await this.page.evaluate(work, argument);
+    return (await this.#cpu()) - before;
+  }
+}

@@ -1,0 +1,161 @@
+/**
+ * What the usual steps of a member cost. A proxy holds all requests, and a test lets those of one round trip pass
+ * together. So a step that needs another request, or needs them one after the other, never ends.
+ */
+import assert from 'node:assert/strict';
+import { after, before, beforeEach, test } from 'node:test';
+import type { Chat, Parley } from 'model';
+import { Club } from './benchmark/club';
+import { joinAll } from './crowd';
+import { Node, privateNetwork } from './nodes.mjs';
+import { browser, closeAll, closeTabs, connected, databaseOf, openGroup, previewIn, say } from './people';
+import { codeOf, newcomer } from './private-network';
+import { startProxy } from './proxy';
+import { idle, until } from './wait.mjs';
+
+const [GROUPS, DIALOGS] = [5, 25];
+const [NODE, EVENTS, NETWORK, LIST] = [/^GET \/node$/, /^GET \/events/, /^GET \/network$/, /^GET \/conversations/];
+const [OPS, GRANTS, SUCCESSORS] = [/^GET .*\/ops\?/, /^GET .*\/messages\?to=/, /^GET \/network\/successors/];
+const times = (count: number, request: RegExp): RegExp[] => Array(count).fill(request);
+
+const [node] = await privateNetwork(new Node('club'));
+let held: { line: string; pass: () => void }[] | undefined;
+const proxy = await startProxy(
+  node!.plainUrl,
+  ({ method, url }) =>
+    held !== undefined && new Promise(resolve => held!.push({ line: `${method} ${url}`, pass: () => resolve(false) })),
+);
+
+const hold = (): void => void (held = []);
+
+function passAll(): void {
+  held?.forEach(({ pass }) => pass());
+  held = undefined;
+}
+
+/** Waits until these requests are all there, and lets only them pass. */
+async function roundTrip(...requests: RegExp[]): Promise<void> {
+  const found = await until(
+    () => {
+      const left = [...held!];
+      const taken = requests.map(request => left.splice(left.findIndex(({ line }) => request.test(line)) >>> 0, 1)[0]);
+      return taken.every(Boolean) && taken;
+    },
+    `the requests ${[...new Set(requests)]}`,
+  );
+  held = held!.filter(one => !found.includes(one));
+  for (const one of found) one!.pass();
+}
+
+let club: Club, group: string, link: string, ada: Parley;
+
+const showsAll = (texts: readonly string[]): Promise<unknown> =>
+  until(() => club.rooms.every(({ chat }, i) => previewIn(ada, chat.id) === texts[i]), 'all previews');
+
+async function firstScreen(): Promise<Parley> {
+  const one = await browser(proxy.url);
+  await until(() => one.access.value, 'the first screen');
+  return one;
+}
+
+before(async () => {
+  const admin = await newcomer('Olga', { url: node!.firstLink });
+  group = await admin.groups.create('group', 'Regatta', []);
+  link = (await admin.links.forGroup(group)).url!;
+  await closeTabs(admin);
+  club = await Club.fill(link, group, DIALOGS + 1);
+});
+beforeEach(passAll);
+after(async () => {
+  passAll();
+  await closeAll();
+  proxy.close();
+});
+
+test('a new device shows its list with previews after 6 round trips', async () => {
+  const newest = await club.talk(0);
+  ada = await firstScreen();
+  hold();
+
+  const restored = ada.account.startWithWords(club.words);
+  await roundTrip(NODE);
+  await roundTrip(/^GET \/identity\//);
+  await restored;
+  await roundTrip(NODE);
+  await roundTrip(EVENTS, NETWORK);
+  await roundTrip(LIST, SUCCESSORS, OPS);
+  await roundTrip(...times(GROUPS, OPS), ...times(GROUPS + DIALOGS, GRANTS));
+
+  await showsAll(newest);
+});
+
+/** Closes the page, lets something happen, and opens the page while all requests are held. */
+async function away<T>(meanwhile: () => Promise<T>): Promise<T> {
+  await connected(ada);
+  await until(() => !ada.backfill.fetching.value, 'all messages');
+  await closeTabs(ada);
+  const result = await meanwhile();
+  hold();
+  ada = await browser(proxy.url, databaseOf(ada));
+  return result;
+}
+
+test('a page that is opened shows its stored list at once, and a new text after 1 round trip', async () => {
+  const before = previewIn(ada, group);
+  const text = await away(() => club.say(club.rooms[0]!));
+  assert.equal(previewIn(ada, group), before);
+
+  await roundTrip(NODE, EVENTS);
+
+  await until(() => previewIn(ada, group) === text, 'the new text');
+});
+
+test('after a long absence the newest texts, under new keys, show after 3 round trips', async () => {
+  const newest = await away(() => club.talk(250));
+
+  await roundTrip(NODE, EVENTS);
+  await roundTrip(LIST);
+  await roundTrip(...times(GROUPS + DIALOGS, GRANTS));
+
+  await showsAll(newest);
+});
+
+async function sendInOneTrip(chat: Chat, text: string): Promise<void> {
+  await idle(ada);
+  hold();
+  await Promise.all([say(chat, text), roundTrip(/^POST .*\/messages$/)]);
+  passAll();
+}
+
+test('the first text after loading the page takes 1 round trip', async () => {
+  await connected(ada);
+
+  await sendInOneTrip(await openGroup(ada, group), 'Count me in');
+});
+
+test('a text takes 1 round trip although somebody has joined the network', async () => {
+  const crew = await openGroup(ada, club.rooms[1]!.chat.id);
+  const people = ada.network.value!.people;
+  await joinAll(link, 1);
+  await until(() => ada.network.value!.people > people, 'the newcomer');
+
+  crew.typed();
+
+  await sendInOneTrip(crew, 'Welcome');
+});
+
+test('a newcomer can write 5 round trips after "Join"', async () => {
+  const nora = await firstScreen();
+  await idle(ada);
+  await closeTabs(ada);
+  hold();
+
+  const joined = nora.joining.join(codeOf({ url: link }), 'Nora');
+  await roundTrip(NODE);
+  await roundTrip(/^GET \/invitation/);
+  await roundTrip(/^POST \/join/);
+  await roundTrip(NODE, NODE);
+  await roundTrip(NETWORK, NETWORK, OPS);
+
+  assert.equal(await joined, group);
+});
