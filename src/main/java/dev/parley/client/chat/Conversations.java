@@ -166,9 +166,12 @@ final class Conversations {
     // The user's own dialog also has the messages between devices.
     boolean hasNoNotes =
         self.equals(row.peer()) && row.last() == null && !settings.isAccepted(with, 0);
+    GroupState group = view.facts(with).group();
+    // A node that was restored may still list a group whose ops on this device have the removal.
     if (chat.isRemoved
+        || group != null && !group.membership(self).isMember()
         || hasNoNotes
-        || !row.accepted() && view.blocking.isInvitation(with, view.facts(with).group())) {
+        || !row.accepted() && view.blocking.isInvitation(with, group)) {
       return Optional.empty();
     } else if (settings.isUnlisted(with, Hlc.physicalMs(view.joined(with)))) {
       if (row.last() == null && row.unread() == 0) {

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Loads the data of a {@link ChatModel} on demand. */
@@ -149,6 +150,13 @@ final class Loader {
 
   private void show(List<Conversation> lines) {
     model.chats.update(lines);
+    // The user may have been removed from a group while no event could say so.
+    Set<Recipient> listed = lines.stream().map(Conversation::recipient).collect(Collectors.toSet());
+    model.chats.all().stream()
+        .filter(
+            chat -> chat.recipient instanceof Recipient.Group && !listed.contains(chat.recipient))
+        .toList()
+        .forEach(model.rows::update);
     findMentions(lines.stream().map(line -> model.chats.with(line.recipient())).toList());
     model.requests.check(
         lines.stream().filter(line -> !line.accepted()).map(Conversation::recipient).toList());

@@ -101,7 +101,9 @@ public final class Listing {
   /** Brings the ops of a group up to date. That finds out if the user is no longer in it. */
   public void fetchOps(Recipient.Group group) {
     GroupState state = sync.inGroup(group, () -> await(sync.client.groupState(group.chat())));
-    if (!has(group) || !listed.get(group).title().equals(state.group().title())) {
+    if (!has(group)
+        || !state.membership(plain.address()).isMember()
+        || !listed.get(group).title().equals(state.group().title())) {
       sync.readGroup(group);
     }
   }

@@ -9,6 +9,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.store.TestStorage;
+import dev.parley.protocol.InboxFilter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +81,18 @@ class ReplicaTest {
 
     assertThat(texts(ben.withoutHistory(), ada.dialog)).containsExactly("in the dialog", "hello");
     assertThat(texts(ben.withoutHistory(), crew)).containsExactly("in the group");
+  }
+
+  @Test
+  void a_group_that_the_user_has_left_is_not_listed_by_a_restored_node() throws IOException {
+    Recipient.Group crew = (Recipient.Group) ada.createsGroup(ben);
+    await(ben.chat.fetchAll());
+    copyWhileStopped("node", "backup");
+    await(ben.chat.groups().leave(crew.chat()));
+    copyWhileStopped("backup", "node");
+
+    assertThat(await(ben.chat.conversations(InboxFilter.ALL, 10, null)).page().conversations())
+        .noneMatch(row -> row.recipient().equals(crew));
   }
 
   @Test
