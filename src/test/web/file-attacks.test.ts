@@ -76,16 +76,23 @@ describe('attacks with files', () => {
         url!.endsWith(part) && !!(ends ? response.end(body) : [response.write(body)]);
     };
 
-    lie('/list', idOfBytes(forged));
-    assert.deepEqual([await settled(file), await heldBy(ben)], [DAMAGED, NOTHING_HELD]);
     lie('/pieces/0', forged);
-    assert.deepEqual(await settled(file), DAMAGED);
+    assert.deepEqual([await settled(file), await heldBy(ben)], [DAMAGED, NOTHING_HELD]);
     lie('/pieces/0', new Uint8Array(2_000), false);
     await assert.rejects(file.read(0, 1), new Refusal({ code: 'file_damaged' }), 'an answer without an end');
+
+    const longItem = await sender.upload(pattern(SLICE + 100));
+    const long = await sender.attach('two pieces', longItem);
+    const forgedEnd = sealPiece(longItem.key, sender.context, 1, new Uint8Array(100));
+    lie('/list', concat(idOfBytes(forged), idOfBytes(forgedEnd)));
+    assert.deepEqual([await settled(long), await heldBy(ben)], [DAMAGED, NOTHING_HELD]);
+    lie('/pieces/1', forgedEnd);
+    await assert.rejects(long.read(SLICE, SLICE + 1), new Refusal({ code: 'file_damaged' }));
     assert.equal((await ben.files.usage()).total, 0);
 
     link.answer = () => false;
     assert.deepEqual(await loaded(file), pattern(100));
+    assert.deepEqual(await loaded(long), pattern(SLICE + 100));
   });
 
   test('an item that lies about its size or its key is damaged, and costs no more than it claims', async context => {
@@ -96,7 +103,7 @@ describe('attacks with files', () => {
 
     for (const size of [10, 8_192 * SLICE])
       assert.deepEqual(await settled(await sender.attach(`${size}`, { ...item, size })), DAMAGED);
-    assert.deepEqual([link.pieces('GET'), await heldBy(ben)], [[], NOTHING_HELD]);
+    assert.deepEqual([link.pieces('GET').length, await heldBy(ben)], [1 + 3, NOTHING_HELD]);
     for (const size of [SLICE + 10, 2 * SLICE])
       assert.deepEqual(await settled(await sender.attach(`${size}`, { ...item, size })), DAMAGED);
     assert.deepEqual(await settled(await sender.attach('key', { ...item, key: hex(random(32)) })), DAMAGED);

@@ -110,7 +110,7 @@ test('large transfers leave a connection for pictures, of which the latest goes 
   const connections = new Connections();
   const started = new Map<string, () => void>();
   const ask = (name: string) =>
-    connections.use(name.startsWith('picture'), () => new Promise<void>(finish => started.set(name, finish)));
+    connections.use(name.startsWith('picture'), SLICE, () => new Promise<void>(finish => started.set(name, finish)));
   const all = ['video 1', 'video 2', 'video 3', 'video 4', 'picture 1', 'picture 2', 'picture 3'].map(ask);
   await until(() => started.size >= 4, 'four requests');
   assert.deepEqual([...started.keys()], ['video 1', 'video 2', 'video 3', 'picture 1']);
@@ -119,4 +119,17 @@ test('large transfers leave a connection for pictures, of which the latest goes 
   await all[0];
   await until(() => started.size >= 5, 'the next request');
   assert.deepEqual([...started.keys()].slice(4), ['picture 3']);
+});
+
+test('six small requests take the place of one whole piece', async () => {
+  const connections = new Connections();
+  const started: (() => void)[] = [];
+  const ask = (bytes: number) => connections.use(true, bytes, () => new Promise<void>(finish => started.push(finish)));
+  const [piece] = [SLICE, ...Array<number>(30).fill(30_000)].map(ask);
+  await until(() => started.length > 0, 'the first requests');
+  assert.equal(started.length, 1 + 18);
+
+  started[0]!();
+  await piece;
+  assert.equal(started.length, 1 + 24);
 });

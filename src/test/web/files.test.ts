@@ -293,7 +293,7 @@ describe('receiving files', () => {
       assert.deepEqual(await loaded(await fileWith(again, 'album', index)), pattern(size));
 
     assert.equal(link.pieces('GET').length, 1 + 2 + 2);
-    assert.equal(link.requests.value.length, 5 + sizes.length);
+    assert.equal(link.requests.value.length, 5 + 2, 'a file of one piece needs no list');
   });
 
   test('the pictures of a stranger are fetched only when the chat is accepted', async context => {

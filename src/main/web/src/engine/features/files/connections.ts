@@ -1,41 +1,53 @@
 /** Shares a browser's few connections between files, and leaves some for messages. */
+import { SLICE_BYTES } from '../../../file-format';
 
-/** Browsers open six connections to a node. The event stream has one, and texts need another. */
+/** Of whole pieces. Without HTTP/2 a browser has six connections: the event stream has one, and texts need another. */
 const MAX_REQUESTS = 4;
 /** So a picture always finds a connection beside a large transfer. */
 export const MAX_BULK_REQUESTS = 3;
+/** A small request is over after one round trip, so this many count as one whole piece. */
+const SMALL_PER_PIECE = 6;
+export const MAX_SMALL_REQUESTS = MAX_REQUESTS * SMALL_PER_PIECE;
 
 /** A file up to this size is no bulk transfer. */
 export const SMALL_FILE_BYTES = 8 * 1024 * 1024;
 
+interface Waiting {
+  /** As how many small requests it counts. */
+  readonly weight: number;
+  start(): void;
+}
+
 export class Connections {
-  private readonly urgent: (() => void)[] = [];
-  private readonly bulk: (() => void)[] = [];
+  private readonly urgent: Waiting[] = [];
+  private readonly bulk: Waiting[] = [];
   private running = 0;
   private runningBulk = 0;
 
   /** Runs a request when its turn has come. Of urgent ones the latest goes first: it is the one on the screen. */
-  async use<T>(isUrgent: boolean, request: () => Promise<T>): Promise<T> {
+  async use<T>(isUrgent: boolean, bytes: number, request: () => Promise<T>): Promise<T> {
+    const weight = Math.ceil(SMALL_PER_PIECE * Math.min(1, bytes / SLICE_BYTES));
     await new Promise<void>(start => {
-      (isUrgent ? this.urgent : this.bulk).push(start);
+      (isUrgent ? this.urgent : this.bulk).push({ weight, start });
       this.startNext();
     });
     try {
       return await request();
     } finally {
-      this.running--;
-      if (!isUrgent) this.runningBulk--;
+      this.running -= weight;
+      if (!isUrgent) this.runningBulk -= weight;
       this.startNext();
     }
   }
 
   private startNext(): void {
-    while (this.running < MAX_REQUESTS) {
-      let start = this.urgent.pop();
-      if (!start && this.runningBulk < MAX_BULK_REQUESTS && (start = this.bulk.shift())) this.runningBulk++;
-      if (!start) return;
-      this.running++;
-      start();
+    while (this.running < MAX_SMALL_REQUESTS) {
+      let next = this.urgent.pop();
+      if (!next && this.runningBulk < MAX_BULK_REQUESTS * SMALL_PER_PIECE && (next = this.bulk.shift()))
+        this.runningBulk += next.weight;
+      if (!next) return;
+      this.running += next.weight;
+      next.start();
     }
   }
 }

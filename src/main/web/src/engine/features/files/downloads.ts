@@ -39,6 +39,12 @@ export interface Slice {
   readonly isKept: boolean;
 }
 
+/** Every reader has the key, so only the hash proves that the bytes are the author's. */
+function verified(bytes: Uint8Array, id: Uint8Array): Uint8Array {
+  if (!equal(idOfBytes(bytes), id)) throw new Unavailable('damaged');
+  return bytes;
+}
+
 export class Downloads {
   private readonly slices = new Cache<string, Slice>(CACHED_SLICES);
   private readonly lists = new Cache<string, Uint8Array>(CACHED_LISTS);
@@ -85,19 +91,26 @@ export class Downloads {
     if (known) return { bytes: known, isKept: true };
     // The browser has damaged it.
     if (stored) await this.held.find(source).then(file => file && this.held.delete([file]));
-    const id = idInList(await this.list(source, need), index);
-    const piece = await this.fetch(source, `pieces/${index}`, pieceLength(item.size, index), id, need);
+    const fetched = this.fetch(source, `pieces/${index}`, pieceLength(item.size, index), need);
+    // The list travels beside the piece. A file of one piece needs no request for it: its list is that piece's id.
+    const ended = fetched.catch(() => undefined);
+    const list = await this.list(source, need, () =>
+      pieceCount(item.size) === 1
+        ? fetched.then(idOfBytes)
+        : this.fetch(source, 'list', ID_BYTES * pieceCount(item.size), need),
+    ).finally(() => ended);
+    const piece = verified(await fetched, idInList(list, index));
     const bytes = openPiece(item, source, index, piece);
     if (!bytes) throw new Unavailable('damaged');
     return { bytes, isKept: await this.keep(source, index, piece, need) };
   }
 
-  private async list(source: Source, need: Need): Promise<Uint8Array> {
+  private async list(source: Source, need: Need, fetch: () => Promise<Uint8Array>): Promise<Uint8Array> {
     const name = nameOf(source);
     const get = async (): Promise<Uint8Array> => {
       let list = await this.held.get(source, LIST);
       if (!list) {
-        list = await this.fetch(source, 'list', ID_BYTES * pieceCount(source.item.size), unhex(source.item.id), need);
+        list = verified(await fetch(), unhex(source.item.id));
         await this.keep(source, LIST, list, need);
       }
       this.lists.set(name, list);
@@ -106,16 +119,13 @@ export class Downloads {
     return this.lists.get(name) ?? this.once(name, get);
   }
 
-  /** Every reader has the key, so only the hash proves that the bytes are the author's. */
-  private async fetch(source: Source, part: string, length: number, id: Uint8Array, need: Need): Promise<Uint8Array> {
-    const bytes = await this.api
+  private fetch(source: Source, part: string, length: number, need: Need): Promise<Uint8Array> {
+    return this.api
       .get(`${filePath(source.author, source.item.id)}/${part}`, length, {
         isUrgent: need === 'urgent',
         signal: this.end,
       })
       .catch(e => Promise.reject(this.explain(e, source)));
-    if (!equal(idOfBytes(bytes), id)) throw new Unavailable('damaged');
-    return bytes;
   }
 
   private explain(e: unknown, { time }: Source): unknown {

@@ -52,12 +52,14 @@ export class FileApi {
 
   /** Sends a list or a piece. `id` is its hash. */
   async put(path: string, bytes: Uint8Array, id: Uint8Array, transfer: Transfer): Promise<void> {
-    await this.timed(transfer, signal => this.api.request('PUT', path, { bytes, digest: id }, { signal }));
+    await this.timed(transfer, bytes.length, signal =>
+      this.api.request('PUT', path, { bytes, digest: id }, { signal }),
+    );
   }
 
   /** Fetches a list or a piece. Throws {@link Malformed} unless it has this length, and reads no further. */
   get(path: string, length: number, transfer: Transfer): Promise<Uint8Array> {
-    return this.timed(transfer, async signal => {
+    return this.timed(transfer, length, async signal => {
       const reader = (await this.api.request('GET', path, '', { signal })).body?.getReader();
       const bytes = new Uint8Array(length);
       let received = 0;
@@ -76,8 +78,12 @@ export class FileApi {
     });
   }
 
-  private timed<T>({ isUrgent, signal }: Transfer, request: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    return this.connections.use(isUrgent, async () => {
+  private timed<T>(
+    { isUrgent, signal }: Transfer,
+    bytes: number,
+    request: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    return this.connections.use(isUrgent, bytes, async () => {
       signal.throwIfAborted();
       const timeout = new AbortController();
       const abort = (): void => timeout.abort();

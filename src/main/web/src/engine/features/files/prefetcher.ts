@@ -8,6 +8,8 @@ import { timeOf } from '../../protocol/records';
 import type { Session } from '../../sync/session';
 import type { Message } from '../../store/documents';
 import type { Budget } from './budget';
+import { MAX_SMALL_REQUESTS } from './connections';
+import { severalAtOnce } from '../../base/lists';
 import { whileDue } from '../../base/while-due';
 import { type Downloads, LATE_MS, Unavailable } from './downloads';
 import { type HeldFiles, nameOf, type Source } from './held-files';
@@ -64,24 +66,39 @@ export class Prefetcher {
     if (!message || isDeleted(this.chats.at(chat).peek()!, message)) return true;
     if (tables.person.at(message.author).peek()?.blocked) return true;
     const time = timeOf(message.hlc);
-    for (const item of filesOf(message).filter(isFetchedUnasked)) {
+    const sources = filesOf(message)
+      .filter(isFetchedUnasked)
+      .map(item => ({ chat, author: message.author, item, message: id, time }));
+    let isDone = true;
+    await severalAtOnce(await this.toFetch(sources), MAX_SMALL_REQUESTS, async source => {
       try {
-        await this.fetchFile({ chat, author: message.author, item, message: id, time }, signal);
+        if (isDone) await this.fetchFile(source, signal);
       } catch (e) {
         if (!(e instanceof Unavailable)) throw e;
-        if (e.reason === 'offline' || e.reason === 'busy') return false;
-        if (e.reason === 'arriving' && this.parts.session.env.now() - time < LATE_MS) return false;
+        if (e.reason === 'offline' || e.reason === 'busy') isDone = false;
+        if (e.reason === 'arriving' && this.parts.session.env.now() - time < LATE_MS) isDone = false;
       }
-    }
+    });
     this.parts.fetched(chat, message);
-    return true;
+    return isDone;
+  }
+
+  /** Those of the files that the device lacks, as far as they fit into the budget together. */
+  private async toFetch(sources: readonly Source[]): Promise<Source[]> {
+    const { held, budget } = this.parts;
+    const chosen: Source[] = [];
+    let total = 0;
+    for (const source of sources) {
+      const lacking = recordSize(source.item.size) - ((await held.find(source))?.bytes ?? 0);
+      if (lacking === 0 || !(await budget.hasRoomFor(total + lacking, source.time))) continue;
+      total += lacking;
+      chosen.push(source);
+    }
+    return chosen;
   }
 
   private async fetchFile(source: Source, signal: AbortSignal): Promise<void> {
-    const { downloads, held, budget } = this.parts;
-    const size = recordSize(source.item.size);
-    const { bytes = 0 } = (await held.find(source)) ?? {};
-    if (bytes === size || !(await budget.hasRoomFor(size - bytes, source.time))) return;
+    const { downloads, budget } = this.parts;
     await budget.whileLoading(nameOf(source), async () => {
       for (const index of indexesOf(source.item.size)) {
         if (signal.aborted) throw new Unavailable('offline');

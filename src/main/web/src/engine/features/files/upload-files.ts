@@ -10,7 +10,7 @@ import { LIST } from '../../store/held';
 import type { OwnFile, UploadAgain } from '../../sync/hand-back';
 import { Unreachable } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
-import { MAX_BULK_REQUESTS } from './connections';
+import { MAX_BULK_REQUESTS, MAX_SMALL_REQUESTS } from './connections';
 import { EVERYTHING, type FileApi, filePath, type Lacking } from './file-api';
 import type { HeldFiles } from './held-files';
 
@@ -43,13 +43,15 @@ export async function uploadFiles(
     if (!bytes) throw new Refusal({ code: 'file_lost' });
     return bytes;
   };
+  const forEachFile = (work: (file: FileItem, at: number) => Promise<void>): Promise<void> =>
+    severalAtOnce([...files.entries()], MAX_SMALL_REQUESTS, ([at, file]) => work(file, at));
   const lacking: Lacking[] = [];
-  for (const file of files) {
+  await forEachFile(async (file, at) => {
     transfer.signal.throwIfAborted();
     const known = isAnnounced ? await api.lacking(pathOf(file)) : undefined;
     if (!known) await api.record(chat, file.id, recordSize(file.size));
-    lacking.push(known ?? EVERYTHING);
-  }
+    lacking[at] = known ?? EVERYTHING;
+  });
   const pieces = files.flatMap((file, at) =>
     indexesOf(file.size).flatMap(index => (lacking[at]!.piece(index) ? { file, index } : [])),
   );
@@ -57,12 +59,12 @@ export async function uploadFiles(
   let done = pieces.reduce((sum, { file, index }) => sum - sliceLength(file.size, index), size);
   progress?.(done);
   const lists = new Map<FileItem, Uint8Array>();
-  await severalAtOnce([...files.entries()], MAX_BULK_REQUESTS, async ([at, file]) => {
+  await forEachFile(async (file, at) => {
     const list = await read(file, LIST);
     lists.set(file, list);
     if (lacking[at]!.list) await api.put(`${pathOf(file)}/list`, list, unhex(file.id), transfer);
   });
-  await severalAtOnce(pieces, MAX_BULK_REQUESTS, async ({ file, index }) => {
+  await severalAtOnce(pieces, transfer.isUrgent ? MAX_SMALL_REQUESTS : MAX_BULK_REQUESTS, async ({ file, index }) => {
     await api.put(
       `${pathOf(file)}/pieces/${index}`,
       await read(file, index),
@@ -73,10 +75,10 @@ export async function uploadFiles(
     progress?.((done += sliceLength(file.size, index)));
   });
   // Behind a load balancer, a node may have died with pieces that no other node has fetched.
-  for (const file of files) {
+  await forEachFile(async file => {
     const { list, piece } = (await api.lacking(pathOf(file))) ?? EVERYTHING;
     if (list || indexesOf(file.size).some(piece)) throw new Unreachable('pieces were lost');
-  }
+  });
 }
 
 /** Uploads files again that a node has lost, one after the other. */
