@@ -13,7 +13,7 @@ import { hlcAt, identityContent, messageContent, messageId, opContent, opId } fr
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import type { Parley } from 'model';
 import { env, random } from './environment';
-import { fileWith, loaded, messageWith, newFile, pattern, SLICE } from './files';
+import { loaded, messageWith, newFile, pattern, SLICE } from './files';
 import {
   addressOf,
   browser,
@@ -287,9 +287,11 @@ describe('a private network of two nodes', () => {
     });
 
     swallows = true;
-    await atRui.send({ text: 'the plan', files: [newFile(pattern(SLICE + 1))] });
+    await atRui.send({ text: 'the plan', files: [newFile(pattern(SLICE + 1), { thumbnail: new Blob([pattern(9)]) })] });
 
-    assert.deepEqual(await loaded(await fileWith(atAda, 'the plan')), pattern(SLICE + 1));
+    const { id } = await messageWith(atAda, 'the plan');
+    assert.deepEqual(await loaded(atAda.file(id, 0)), pattern(SLICE + 1));
+    assert.deepEqual(await loaded(atAda.file(id, 0, 'thumbnail')), pattern(9));
   });
 
   test('attack: a node can neither add a node to the list, nor drop one, nor change its URL', async context => {

@@ -54,6 +54,19 @@ test('a malformed item is ignored, and albums are read as the examples say', () 
   assert.deepEqual([old!.name, old!.size, old!.isOld], [examples.old_file.name, examples.old_file.size, true]);
 });
 
+test('a file has the thumbnail of the first valid item that names it', () => {
+  for (const { name, control, thumbnails } of examples.thumbnails)
+    assert.deepEqual(
+      decodeFiles(unhex(control)).map(({ thumbnail: it }) =>
+        it ? { key: it.key, file_id: it.id, size: it.size } : null,
+      ),
+      thumbnails,
+      name,
+    );
+  const [{ control }] = examples.thumbnails;
+  assert.equal(hex(controlOf(...decodeFiles(unhex(control)))), control);
+});
+
 test('foreign and altered pieces do not decrypt', () => {
   for (const [reason, piece] of examples.refused_pieces)
     assert.equal(openPiece(first, context, 0, unhex(piece)), undefined, reason);

@@ -1,11 +1,7 @@
 /** Files between browsers and a node. PARLEY_FILE_MB sets the size of the one whose connection breaks. */
 import assert from 'node:assert/strict';
 import { after, describe, test, type TestContext } from 'node:test';
-import { signal } from '@preact/signals';
-import { unhex } from 'engine/base/bytes';
 import { MAX_TEXT } from 'engine/protocol/content';
-import { Api } from 'engine/sync/node/api';
-import { keySigner } from 'engine/protocol/signing';
 import { Database } from 'engine/store/database';
 import { type Chat, type Delivery, type Draft, type Parley, Refusal } from 'model';
 import { env } from './environment';
@@ -23,24 +19,14 @@ import {
   pattern,
   picture,
   refuse,
+  reloaded,
   settled,
   SLICE,
+  stateAtNode,
   talk,
+  withdrawals,
 } from './files';
-import {
-  addressOf,
-  browser,
-  closeAll,
-  closeTabs,
-  databaseOf,
-  dialog,
-  localNode,
-  openGroup,
-  person,
-  rowOf,
-  say,
-  texts,
-} from './people';
+import { addressOf, closeAll, closeTabs, databaseOf, dialog, openGroup, person, rowOf, say, texts } from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -55,34 +41,6 @@ const deliveryOf = (chat: Chat, id: string): Delivery | undefined =>
 async function failureOf(chat: Chat, id: string) {
   await until(() => deliveryOf(chat, id)?.state === 'failed', 'the failure');
   return (deliveryOf(chat, id) as Delivery & { state: 'failed' }).problem;
-}
-
-async function reloaded(one: Parley, chat: string, node?: string) {
-  await closeTabs(one);
-  const again = await browser(node, databaseOf(one));
-  await again.open(chat);
-  return [again, again.opened.value!] as const;
-}
-
-/** Asks the node as this user. Resolves to the code of a refusal, or to `live`. */
-async function stateAtNode(one: Parley, url: string): Promise<string> {
-  const db = await Database.open(env, databaseOf(one), () => undefined);
-  const { key } = (await db.get('account', 'me'))!.value;
-  db.close();
-  return new Api(env, localNode, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
-    () => 'live',
-    e => e.code,
-  );
-}
-
-/** Resolves when a browser has noted so many withdrawals, and the node has answered all of them. */
-async function withdrawals(one: Parley, count: number): Promise<void> {
-  const tabs = new BroadcastChannel(databaseOf(one));
-  const done = signal(0);
-  tabs.onmessage = ({ data: { documents } }) => {
-    if (documents?.type === 'withdrawal') done.value += [...documents.changed.values()].filter(one => !one).length;
-  };
-  await until(() => done.value >= count, 'the withdrawals').finally(() => tabs.close());
 }
 
 /** While `isFull` says so, the browser has no room for a piece. */

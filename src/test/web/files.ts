@@ -4,9 +4,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TestContext } from 'node:test';
 import { signal } from '@preact/signals';
 import { openDB } from 'idb';
+import { unhex } from 'engine/base/bytes';
+import { keySigner } from 'engine/protocol/signing';
+import { Database } from 'engine/store/database';
 import type { HeldFile } from 'engine/store/schema';
+import { Api } from 'engine/sync/node/api';
 import type { Chat, ChatFile, FileState, Message, NewFile, Parley } from 'model';
-import { databaseOf, dialog, localNode, person, say } from './people';
+import { env } from './environment';
+import { browser, closeTabs, databaseOf, dialog, localNode, person, say } from './people';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 
@@ -110,4 +115,32 @@ export async function backdate(one: Parley, days: number): Promise<void> {
   for (const file of await tx.store.getAll()) await tx.store.put({ ...file, time: file.time - days * 86_400_000 });
   await tx.done;
   db.close();
+}
+
+export async function reloaded(one: Parley, chat: string, node?: string) {
+  await closeTabs(one);
+  const again = await browser(node, databaseOf(one));
+  await again.open(chat);
+  return [again, again.opened.value!] as const;
+}
+
+/** Asks the node as this user. Resolves to the code of a refusal, or to `live`. */
+export async function stateAtNode(one: Parley, url: string): Promise<string> {
+  const db = await Database.open(env, databaseOf(one), () => undefined);
+  const { key } = (await db.get('account', 'me'))!.value;
+  db.close();
+  return new Api(env, localNode, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
+    () => 'live',
+    e => e.code,
+  );
+}
+
+/** Resolves when a browser has noted so many withdrawals, and the node has answered all of them. */
+export async function withdrawals(one: Parley, count: number): Promise<void> {
+  const tabs = new BroadcastChannel(databaseOf(one));
+  const done = signal(0);
+  tabs.onmessage = ({ data: { documents } }) => {
+    if (documents?.type === 'withdrawal') done.value += [...documents.changed.values()].filter(one => !one).length;
+  };
+  await until(() => done.value >= count, 'the withdrawals').finally(() => tabs.close());
 }

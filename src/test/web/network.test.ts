@@ -510,18 +510,24 @@ test('a file above the quota fails with the limit, and a text goes on', async co
   );
 });
 
-test('the purge of a message takes its files', async () => {
+test('the purge of a message takes its files and their thumbnails', async () => {
   const nora = await colleague('Nora');
-  await (await dialog(nora, ada)).send({ text: 'forbidden', files: [newFile('one'), newFile('two')] });
+  await (
+    await dialog(nora, ada)
+  ).send({ text: 'forbidden', files: [newFile('one'), newFile('two', { thumbnail: new Blob(['2']) })] });
   const chat = await dialog(ada, nora);
   const [first, second] = [await fileWith(chat, 'forbidden'), await fileWith(chat, 'forbidden', 1)];
   await first.read(0, 1);
+  const { id } = chat.messages.value.at(-1)!;
+  const thumbnail = chat.file(id, 1, 'thumbnail');
 
-  await admin.purge({ messages: [chat.messages.value.at(-1)!.id] });
+  await admin.purge({ messages: [id] });
 
-  second.load();
-  await until(() => second.state.value.state !== 'loading', 'the answer');
-  // For a while, a file that the node does not know may be one whose record is late.
-  assert.equal(second.state.value.state, 'arriving');
-  second.cancel();
+  for (const file of [second, thumbnail]) {
+    file.load();
+    await until(() => file.state.value.state !== 'loading', 'the answer');
+    // For a while, a file that the node does not know may be one whose record is late.
+    assert.equal(file.state.value.state, 'arriving');
+    file.cancel();
+  }
 });

@@ -8,10 +8,18 @@ export const MAX_FILES = 32;
 /** How many bytes of a file one piece holds. */
 export const SLICE_BYTES = 262_128;
 
+/** A thumbnail is one small piece. */
+export const MAX_THUMBNAIL_BYTES = 0xffff;
+
 export type FileKind = 'picture' | 'video' | 'sound' | 'voice' | 'document';
 
 /** How to draw a file before any of it is fetched. Only its `Format` may decide which decoder gets it. */
-export function kindOf({ name, width, height, milliseconds }: Omit<Attachment, 'size' | 'preview'>): FileKind {
+export function kindOf({
+  name,
+  width,
+  height,
+  milliseconds,
+}: Omit<Attachment, 'size' | 'preview' | 'thumbnail'>): FileKind {
   if (width > 0 && height > 0) return milliseconds > 0 ? 'video' : 'picture';
   if (milliseconds > 0) return name ? 'sound' : 'voice';
   return 'document';

@@ -458,8 +458,8 @@ export interface Chat {
   showQuoted(message: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome>;
   /** Moves the window to the first unread message that mentions the user, and returns it. */
   showMention(): Promise<MessageId | undefined>;
-  /** A file of a message. It is the same object each time, and fetches nothing by itself. */
-  file(message: MessageId, index: number): ChatFile;
+  /** A file of a message, or its thumbnail. It is the same object each time, and fetches nothing by itself. */
+  file(message: MessageId, index: number, part?: 'thumbnail'): ChatFile;
   /**
    * A page of the messages on this device that have a file of a kind, newest first. `media` are pictures and videos,
    * `files` documents and sounds with a name. It loads no files.
@@ -551,10 +551,14 @@ export interface Attachment {
   readonly milliseconds: number;
   /** At most 32 bytes in base64: a ThumbHash, or the levels of a sound. May be empty. */
   readonly preview: string;
+  /** A small copy of a picture, which stands in for it until the user opens it. */
+  readonly thumbnail?: { readonly size: number };
 }
 
-export interface NewFile extends Omit<Attachment, 'size'> {
+export interface NewFile extends Omit<Attachment, 'size' | 'thumbnail'> {
   readonly blob: Blob;
+  /** It is left out if it has more than `MAX_THUMBNAIL_BYTES`. */
+  readonly thumbnail?: Blob | undefined;
 }
 
 /**

@@ -94,7 +94,11 @@ export class Tab extends App {
       messages,
       offers: (action, id) => action === 'reply' || chat.can(messages.find(one => one.id === id)!)[action],
       send: (text, replyTo, file) =>
-        chat.send({ text, replyTo, files: file ? [{ ...about, blob: new Blob([file]) }] : undefined }),
+        chat.send({
+          text,
+          replyTo,
+          files: file ? [{ ...about, blob: new Blob([file]), thumbnail: new Blob([file]) }] : undefined,
+        }),
       edit: (id, text) => chat.edit(id, { text }),
       react: (id, emoji) => chat.react(id, emoji),
       delete: id => chat.delete([id]),
@@ -113,14 +117,22 @@ export class Tab extends App {
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const isLast = chat.earlier.value === 'end';
       // Files and quotes are loaded only while their messages are in the window.
-      const loading = chat.messages.value.flatMap(({ id, content }) =>
-        content.type === 'text' && content.files ? { id, file: chat.file(id, 0) } : [],
-      );
-      for (const { file } of loading) if (file.state.value.state !== 'here') file.load();
+      const loading = chat.messages.value.flatMap(({ id, content }) => {
+        if (content.type !== 'text' || !content.files) return [];
+        return {
+          id,
+          parts: [chat.file(id, 0), ...(content.files[0]!.thumbnail ? [chat.file(id, 0, 'thumbnail')] : [])],
+        };
+      });
+      for (const file of loading.flatMap(({ parts }) => parts)) if (file.state.value.state !== 'here') file.load();
       await this.device.world.clock.quiet();
-      for (const { id, file } of loading) {
-        const state = file.state.value;
-        files[id] = state.state === 'here' ? await state.file.text() : JSON.stringify(state);
+      for (const { id, parts } of loading) {
+        const states = parts.map(file => file.state.value);
+        const texts = await Promise.all(
+          states.map(async one => (one.state === 'here' ? one.file.text() : JSON.stringify(one))),
+        );
+        // A thumbnail has the bytes of its file.
+        files[id] = [...new Set(texts)].join(', with the thumbnail ');
       }
       const window = new Set(chat.messages.value.map(({ id }) => id));
       messages = [...chat.messages.value, ...messages.filter(({ id }) => !window.has(id))];

@@ -2,7 +2,7 @@
 import type { MessageId, Time } from '../../model';
 import { concat, hex, uint, unbase64, unhex } from '../base/bytes';
 import { isOneEmoji } from './conversation/emoji';
-import { encodeFileItem, type FileItem } from './files/item';
+import { encodeFileItem, encodeThumbnailItem, type FileItem } from './files/item';
 import {
   decodeDated,
   decodeFiles,
@@ -126,6 +126,9 @@ function encodeText(content: Text): Encoded {
     text,
     encodeReplyTo(replyTo),
     ...files.map(file => encodeItem(Item.file, encodeFileItem(file))),
+    ...files.map(file =>
+      file.thumbnail ? encodeItem(Item.thumbnail, encodeThumbnailItem(file, file.thumbnail)) : NOTHING,
+    ),
     timer ? encodeTimer(timer) : NOTHING,
     encodeMarkup(text, content),
     forwarded ? encodeItem(Item.forwarded, NOTHING) : NOTHING,

@@ -2,7 +2,7 @@
 import { MAX_FILES } from '../../file-format';
 import type { Address, MessageId, Time } from '../../model';
 import { concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
-import { decodeFileItem, decodeOldFileItem, type FileItem } from './files/item';
+import { decodeFileItem, decodeOldFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
 
 /** Further mentions in a message stay plain text. */
@@ -13,6 +13,7 @@ export const Item = {
   target: 1,
   oldFile: 2,
   file: 3,
+  thumbnail: 4,
   timer: 5,
   mention: 6,
   markdown: 7,
@@ -141,6 +142,6 @@ export function decodeMarkup(text: string, control: Uint8Array): Markup {
 export function decodeFiles(control: Uint8Array): FileItem[] {
   const files = findItems(control, Item.file, MAX_FILES).flatMap(value => decodeFileItem(value) ?? []);
   return files.length > 0
-    ? files
+    ? withThumbnails(files, findItems(control, Item.thumbnail, MAX_FILES))
     : findItems(control, Item.oldFile, 1).flatMap(value => decodeOldFileItem(value) ?? []);
 }

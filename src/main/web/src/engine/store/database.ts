@@ -5,6 +5,7 @@ import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
 import { OutdatedDatabase } from '../base/errors';
 import { LAST, orderOf } from '../protocol/cursors';
+import { encryptedFiles } from '../protocol/files/item';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import { deleteUnsent, markSent } from './held';
 import type { RowCipher, Sealed } from './row-cipher';
@@ -292,7 +293,7 @@ async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
     if (row && !cipher.open<Message>(row).erased) await markSent(tx, id);
     else await deleteUnsent(tx, id).then(() => shredCopies(write, chat));
   }
-  const withdrawn = isSent ? withdraws : announced ? files!.map(({ id }) => id) : [];
+  const withdrawn = isSent ? withdraws : announced ? encryptedFiles(files!).map(({ id }) => id) : [];
   const stored = withdrawn.length > 0 && (await tx.objectStore('documents').index('tag').get(cipher.tag('chat', chat)));
   if (!stored) return;
   const { kind, peer } = found<'chat'>(cipher, stored).value;

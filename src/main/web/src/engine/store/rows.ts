@@ -2,7 +2,7 @@
 import type { ChatId, MessageId, Time } from '../../model';
 import { filesOf, TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
-import { heldName } from '../protocol/files/item';
+import { encryptedFiles, heldName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, SignedCopy } from './documents';
 import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
@@ -163,7 +163,8 @@ export class Rows {
 
   /** Deletes the files of a message, after it was erased or deleted. */
   async deleteFiles(chat: ChatId, message: Message): Promise<void> {
-    for (const file of filesOf(message)) await deleteNamed(this.tx, heldName({ chat, author: message.author }, file));
+    for (const file of encryptedFiles(filesOf(message)))
+      await deleteNamed(this.tx, heldName({ chat, author: message.author }, file));
   }
 
   /** Makes the earlier versions of a message, and of the changes that waited for it, unreadable. */

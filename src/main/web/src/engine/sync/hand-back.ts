@@ -10,7 +10,7 @@ import { append, chunks } from '../base/lists';
 import { computedList } from '../base/signals';
 import { DAY, MINUTE } from '../base/time';
 import { filesOf, TEXT } from '../protocol/content';
-import type { FileItem } from '../protocol/files/item';
+import { type EncryptedFile, encryptedFiles } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
 import { isSigned, opsToHandBack } from '../protocol/rules/hand-back';
 import { resolved } from '../protocol/rules/resolve';
@@ -52,7 +52,7 @@ type Kind = 'ops' | 'messages' | 'files';
 /** A file of one of the user's messages. */
 export interface OwnFile {
   readonly chat: ChatId;
-  readonly item: FileItem;
+  readonly item: EncryptedFile;
 }
 
 /** Begins to upload those of some files that the device has. Returns the chats for which it does, and calls `done` later. */
@@ -226,7 +226,7 @@ export class HandBack {
     const { fileDays } = this.board.status.peek();
     if (type !== TEXT || (fileDays && ts <= this.session.env.now() - fileDays * DAY)) return [];
     const message = await this.session.store.db.message(this.tables.chat.numberOf(chat)!, id);
-    return (message ? filesOf(message) : []).filter(({ isOld }) => !isOld).map(item => ({ chat, item }));
+    return encryptedFiles(message ? filesOf(message) : []).map(item => ({ chat, item }));
   }
 
   /** Returns those that the node has refused for now. */

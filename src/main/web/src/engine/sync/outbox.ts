@@ -20,6 +20,7 @@ import {
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
+import { encryptedFiles } from '../protocol/files/item';
 import type { Previous } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
 import type { WireMessage } from '../protocol/wire';
@@ -322,7 +323,7 @@ export class Outbox {
     const { store, self } = this.session;
     const found = await Promise.all(targets.map(id => store.db.message(store.tables.chat.numberOf(chat)!, id)));
     const files = found.flatMap(message => (message?.author === self ? filesOf(message) : []));
-    return files.flatMap(({ id, isOld }) => (isOld ? [] : id));
+    return encryptedFiles(files).map(({ id }) => id);
   }
 
   /** Takes a sent message out of the outbox. What follows it there names it by the id of its row from now on. */

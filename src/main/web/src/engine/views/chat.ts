@@ -340,9 +340,9 @@ export class ChatView implements Chat {
     if (!this.quotes.peek().has(id)) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
   }
 
-  file(id: MessageId, index: number): ChatFile {
+  file(id: MessageId, index: number, part?: 'thumbnail'): ChatFile {
     const stored = this.window.messages.peek().find(one => idOf(one) === id) ?? this.listed.get(id);
-    return this.parts.files.file(this.id, id, index, stored);
+    return this.parts.files.file(this.id, id, index, stored, part);
   }
 
   async photos(around: MessageId): Promise<readonly Message[]> {

@@ -121,7 +121,7 @@ export class Contents {
     const { id, author, hlc, type, text, mentioned, files, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
-    const items = files?.map(one => ({ ...one, key: '', id: '' }));
+    const items = files?.map(({ thumbnail: _, ...one }) => ({ ...one, key: '', id: '' }));
     const content: Text = { type: TEXT, text, files: items };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));

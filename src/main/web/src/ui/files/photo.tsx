@@ -11,7 +11,7 @@ import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { canRetry, describeFailure, type FileProps, pictureOf } from './file-state';
 import { labelOf, PhotoNote, Picture, Placeholder } from './picture';
-import { MAX_AUTOMATIC_BYTES, usePhoto } from './use-photo';
+import { MAX_AUTOMATIC_BYTES, tileFileOf, usePhoto } from './use-photo';
 
 /** A picture with a side shorter than this is not enlarged to fill its place. */
 const TINY_PX = 100;
@@ -23,7 +23,7 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
   // Photos from strangers are loaded only on request.
   const isAutomatic = message.own || (file.size <= MAX_AUTOMATIC_BYTES && !isRequest(parley, chat.id));
-  const { state, needsTap, load } = usePhoto(props, isAutomatic, useIsVisible(place));
+  const { state, needsTap, load } = usePhoto(tileFileOf(props), isAutomatic, useIsVisible(place));
   const picture = pictureOf(state);
   const show = (): void => {
     // The button that was pressed goes away.

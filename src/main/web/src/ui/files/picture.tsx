@@ -17,10 +17,11 @@ export function labelOf({ message, index, file }: Item): string {
 }
 
 /** An image that the browser decodes. Only pass files whose first bytes say that they are pictures. */
-export function Picture({ file, label }: { file: Blob; label: string }): JSX.Element {
+export function Picture({ file, label, onLoad }: { file: Blob; label: string; onLoad?: () => void }): JSX.Element {
   const url = useObjectUrl(file);
   const [broken, setBroken] = useState<string>();
-  if (broken !== url) return <img src={url} alt={label} draggable={false} onError={() => setBroken(url)} />;
+  if (broken !== url)
+    return <img src={url} alt={label} draggable={false} onLoad={onLoad} onError={() => setBroken(url)} />;
   return <Note icon="alert" text={label && t('photo.unreadable')} />;
 }
 

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Chat } from '../../model';
 import { t } from '../shared/texts';
 import { type FileProps, type Item, keyOf, pictureOf } from './file-state';
 import { labelOf, PhotoNote, Picture, Placeholder } from './picture';
 import type { Stage } from './stage';
-import { MAX_AUTOMATIC_BYTES, usePhoto } from './use-photo';
+import { MAX_AUTOMATIC_BYTES, tileFileOf, usePhoto } from './use-photo';
 
 /** The film strip shows so many photos. Only these are loaded. */
 const FILM_LENGTH = 5;
@@ -22,6 +22,10 @@ interface Props {
 export function Slides({ chat, photos, index, stage }: Props & { stage: Stage }): JSX.Element {
   const { x, y } = stage.offset.value;
   const from = Math.max(0, index - 1);
+  // The neighbours leave the connection to the current photo.
+  const current = photos[index];
+  const state = current && chat.file(current.message.id, current.index).state.value.state;
+  const isLoading = state === 'absent' || state === 'loading';
   return (
     <>
       <div class="viewer-background" style={{ opacity: `${1 - 0.7 * Math.min(1, y / FADE_PX)}` }} />
@@ -39,7 +43,12 @@ export function Slides({ chat, photos, index, stage }: Props & { stage: Stage })
             aria-hidden={from + at !== index}
             style={{ translate: `calc(${from + at - index} * var(--reading) * (100% + 16px) + ${x}px) ${y}px` }}
           >
-            <Slide chat={chat} {...photo} stage={from + at === index ? stage : undefined} />
+            <Slide
+              chat={chat}
+              {...photo}
+              stage={from + at === index ? stage : undefined}
+              waits={from + at !== index && isLoading}
+            />
           </div>
         ))}
       </div>
@@ -47,23 +56,41 @@ export function Slides({ chat, photos, index, stage }: Props & { stage: Stage })
   );
 }
 
-/** Only the current slide gets the stage. */
-function Slide({ stage, ...photo }: FileProps & { stage: Stage | undefined }): JSX.Element {
-  const { message, file } = photo;
-  const { state, load } = usePhoto(photo, !!stage || file.size <= MAX_AUTOMATIC_BYTES, true);
-  const picture = pictureOf(state);
+interface SlideProps extends FileProps {
+  /** Only the current slide gets it. */
+  stage: Stage | undefined;
+  /** The photo itself is not loaded yet. */
+  waits: boolean;
+}
+
+/** A photo, and its thumbnail until the photo is drawn. */
+function Slide({ stage, waits, ...photo }: SlideProps): JSX.Element {
+  const { chat, message, index, file } = photo;
+  const isAutomatic = !!stage || file.size <= MAX_AUTOMATIC_BYTES;
+  const { state, load } = usePhoto(chat.file(message.id, index), isAutomatic, !waits);
+  const small = usePhoto(tileFileOf(photo), isAutomatic, true).state;
+  const [drawn, setDrawn] = useState<Blob>();
+  const full = state.state === 'here' && pictureOf(state) ? state.file : undefined;
+  const isAwaited = state.state !== 'here' || (full && full !== drawn);
+  const thumbnail = isAwaited && small !== state && small.state === 'here' && pictureOf(small) && small.file;
+  const size = pictureOf(thumbnail ? small : state);
   useLayoutEffect(() => {
-    if (stage) stage.photo = picture;
-  }, [stage, picture]);
-  if (state.state !== 'here' || !picture) return <PhotoNote message={message} state={state} onRetry={load} />;
+    if (stage) stage.photo = size;
+  }, [stage, size]);
   const zoom = stage?.zoom.value;
   return (
-    <div
-      class="viewer-photo"
-      style={{ transform: zoom ? `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` : '' }}
-    >
-      <Picture file={state.file} label={labelOf(photo)} />
-    </div>
+    <>
+      {size && (
+        <div
+          class="viewer-photo"
+          style={{ transform: zoom ? `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` : '' }}
+        >
+          {thumbnail && <Picture file={thumbnail} label="" />}
+          {full && <Picture file={full} label={labelOf(photo)} onLoad={() => setDrawn(full)} />}
+        </div>
+      )}
+      {!full && <PhotoNote message={message} state={state} onRetry={load} />}
+    </>
   );
 }
 
@@ -89,7 +116,7 @@ export function Film({ chat, photos, index, onSelect }: Props & { onSelect: (pho
 }
 
 function Thumbnail(photo: FileProps): JSX.Element {
-  const { state } = usePhoto(photo, photo.file.size <= MAX_AUTOMATIC_BYTES, true);
+  const { state } = usePhoto(tileFileOf(photo), photo.file.size <= MAX_AUTOMATIC_BYTES, true);
   const isShown = state.state === 'here' && pictureOf(state);
   return <span>{isShown ? <Picture file={state.file} label="" /> : <Placeholder preview={photo.file.preview} />}</span>;
 }

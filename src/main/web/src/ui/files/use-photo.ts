@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { FileState } from '../../model';
-import type { FileProps } from './file-state';
+import type { ChatFile, FileState } from '../../model';
+import { canRetry, type FileProps, pictureOf } from './file-state';
 
 /** Any file can claim to be a photo, so a larger one waits for the user. */
 export const MAX_AUTOMATIC_BYTES = 10_000_000;
@@ -12,9 +12,17 @@ interface PhotoState {
   load(): void;
 }
 
+/** What a tile shows of a photo: its thumbnail, or the photo itself if it has none that can be shown. */
+export function tileFileOf({ chat, message, index, file }: FileProps): ChatFile {
+  if (!file.thumbnail) return chat.file(message.id, index);
+  const thumbnail = chat.file(message.id, index, 'thumbnail');
+  const state = thumbnail.state.value;
+  const isUseless = state.state === 'failed' ? !canRetry(state) : state.state === 'here' && !pictureOf(state);
+  return isUseless ? chat.file(message.id, index) : thumbnail;
+}
+
 /** Loads a visible photo if it is `automatic` or on the device. */
-export function usePhoto({ chat, message, index }: FileProps, automatic: boolean, isVisible: boolean): PhotoState {
-  const file = chat.file(message.id, index);
+export function usePhoto(file: ChatFile, automatic: boolean, isVisible: boolean): PhotoState {
   const state = file.state.value;
   const isWanted = automatic || (state.state === 'absent' && state.stored);
   const [wasAsked, setAsked] = useState(false);

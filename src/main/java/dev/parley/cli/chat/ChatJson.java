@@ -129,6 +129,9 @@ final class ChatJson {
     if (file.milliseconds() > 0) {
       json.put("milliseconds", file.milliseconds());
     }
+    if (file.thumbnail() != null) {
+      json.put("thumbnail_id", file.thumbnail().id().toHex());
+    }
     return file.isExpired() ? json.put("expired", true) : json.put("file_id", file.id().toHex());
   }
 

@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a file that is attached to a message. All of it is its author's claim.
@@ -27,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * @param milliseconds the duration of a video or sound, 1 if it is unknown; otherwise 0
  * @param preview the ThumbHash of a picture or video, or the levels of a sound; may be empty
  * @param name without paths, and without characters that hide or reverse text; may be empty
+ * @param thumbnail a small copy of a picture, which is fetched like any file; null if there is none
  */
 @Stable
 @NullMarked
@@ -38,7 +41,8 @@ public record Attachment(
     int height,
     long milliseconds,
     Bytes preview,
-    String name) {
+    String name,
+    @Nullable Attachment thumbnail) {
 
   /** The largest file that the format allows, in bytes. A network may allow less. */
   public static final long MAX_BYTES = (long) Pieces.MAX_PIECES * Pieces.SLICE_BYTES;
@@ -53,6 +57,10 @@ public record Attachment(
   private static final int MAX_NAME = 146;
   private static final int MAX_SIDE = 0xffff;
   private static final long MAX_DURATION_MS = 0xffff_ffffL;
+
+  private static final int THUMBNAIL_ITEM = 4;
+  private static final int THUMBNAIL_ITEM_BYTES = 98;
+  private static final int MAX_THUMBNAIL_BYTES = 0xffff;
 
   /** Earlier versions attached files by this item. */
   private static final int OLD_ITEM = 2;
@@ -79,8 +87,24 @@ public record Attachment(
       throw new Malformed("milliseconds", "must be 0 to " + MAX_DURATION_MS);
     } else if (preview.length() > MAX_PREVIEW) {
       throw new Malformed("preview", "must be at most " + MAX_PREVIEW + " bytes");
+    } else if (thumbnail != null
+        && (thumbnail.isExpired() || thumbnail.size > MAX_THUMBNAIL_BYTES)) {
+      throw new Malformed("thumbnail", "must have a key, and at most 65535 bytes");
     }
     name = clean(shortened(clean(name)));
+  }
+
+  /** A file without a thumbnail. */
+  public Attachment(
+      Bytes key,
+      Hash id,
+      long size,
+      int width,
+      int height,
+      long milliseconds,
+      Bytes preview,
+      String name) {
+    this(key, id, size, width, height, milliseconds, preview, name, null);
   }
 
   /** The files in the control of a message with text. Malformed ones are left out. */
@@ -88,7 +112,39 @@ public record Attachment(
   public static List<Attachment> in(Bytes control) {
     List<Item> items = Item.all(control);
     List<Attachment> files = read(items, ITEM, MAX_FILES);
-    return files.isEmpty() ? read(items, OLD_ITEM, 1) : files;
+    if (files.isEmpty()) {
+      return read(items, OLD_ITEM, 1);
+    }
+    List<Item> thumbnails =
+        items.stream().filter(item -> item.type() == THUMBNAIL_ITEM).limit(MAX_FILES).toList();
+    return files.stream().map(file -> file.withThumbnail(thumbnails)).toList();
+  }
+
+  /** With the thumbnail of the first valid item that names this file. */
+  private Attachment withThumbnail(List<Item> items) {
+    for (Item item : items) {
+      ByteBuffer in = ByteBuffer.wrap(item.value().view());
+      if (in.remaining() != THUMBNAIL_ITEM_BYTES || !Hash.of(take(in, Hash.LENGTH)).equals(id)) {
+        continue;
+      }
+      Bytes itsKey = Bytes.of(take(in, KEY_BYTES));
+      Hash itsId = Hash.of(take(in, Hash.LENGTH));
+      int itsSize = Short.toUnsignedInt(in.getShort());
+      if (itsSize > 0) {
+        Attachment small = new Attachment(itsKey, itsId, itsSize, 0, 0, 0, Bytes.EMPTY, "");
+        return new Attachment(key, id, size, width, height, milliseconds, preview, name, small);
+      }
+    }
+    return this;
+  }
+
+  /** The ids of all that the nodes store for it: the file, and its thumbnail. */
+  @Internal
+  public Stream<Hash> storedIds() {
+    if (isExpired()) {
+      return Stream.empty();
+    }
+    return thumbnail == null ? Stream.of(id) : Stream.of(id, thumbnail.id);
   }
 
   private static List<Attachment> read(List<Item> items, int type, int limit) {
@@ -161,6 +217,16 @@ public record Attachment(
     value.putShort((short) width).putShort((short) height).putInt((int) milliseconds);
     value.put((byte) preview.length()).put(preview.view()).put(end);
     return new Item(ITEM, Bytes.of(value.array())).encode();
+  }
+
+  /** The item of its thumbnail, if it has one. */
+  Optional<Item> thumbnailItem() {
+    if (thumbnail == null) {
+      return Optional.empty();
+    }
+    ByteBuffer value = ByteBuffer.allocate(THUMBNAIL_ITEM_BYTES).put(id.view());
+    value.put(thumbnail.key.view()).put(thumbnail.id.view()).putShort((short) thumbnail.size);
+    return Optional.of(new Item(THUMBNAIL_ITEM, Bytes.of(value.array())));
   }
 
   private static String shortened(String name) {

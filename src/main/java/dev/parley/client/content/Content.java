@@ -218,7 +218,7 @@ public sealed interface Content {
       if (replyTo != null) {
         items.addTargets(List.of(replyTo));
       }
-      files.forEach(items::addFile);
+      items.addFiles(files);
       if (!timer.isZero()) {
         items.addTimer(timer);
       }

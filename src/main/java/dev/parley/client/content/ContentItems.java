@@ -139,8 +139,9 @@ final class ContentItems {
     return this;
   }
 
-  void addFile(Attachment file) {
-    items.addAll(Item.all(file.toControl()));
+  void addFiles(List<Attachment> files) {
+    files.forEach(file -> items.addAll(Item.all(file.toControl())));
+    files.forEach(file -> file.thumbnailItem().ifPresent(items::add));
   }
 
   ContentItems addTimer(Duration timer) {

@@ -128,7 +128,7 @@ public final class FileClient {
 
   /** Makes all nodes delete files that the user has sent to a chat. That frees their quota. */
   public Future<Void> withdraw(Recipient chat, List<Attachment> files) {
-    List<Hash> ids = files.stream().filter(file -> !file.isExpired()).map(Attachment::id).toList();
+    List<Hash> ids = files.stream().flatMap(Attachment::storedIds).toList();
     return client.procedures().run(() -> ids.forEach(id -> uploader.withdraw(chat, id)));
   }
 

@@ -2,7 +2,8 @@
 import type { Files } from '../files/files';
 import { type ChatId, type Conversation, type Draft, type MessageId, type NewFile, Refusal } from '../../../model';
 import { utf8 } from '../../base/bytes';
-import { chunks } from '../../base/lists';
+import { tolerate } from '../../base/errors';
+import { chunks, severalAtOnce } from '../../base/lists';
 import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, type Text, TEXT, TIMER } from '../../protocol/content';
 import { isOneEmoji } from '../../protocol/conversation/emoji';
 import type { MessageView } from '../../protocol/conversation/message-view';
@@ -13,6 +14,7 @@ import { markupOf, newOutgoing } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
 import type { Chats } from '../../sync/chats';
 import { changesOf, discard } from '../../sync/outbox';
+import { MAX_BULK_REQUESTS } from '../files/connections';
 import type { GroupParts } from './groups';
 
 /** A message on this device, or else in the outbox. */
@@ -114,8 +116,14 @@ export class MessageActions {
     const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];
-    for (const [index, file] of (content.files ?? []).entries())
-      copies.push({ ...attachmentOf(file), blob: await files.file(this.chat, id, index, stored).blob() });
+    await severalAtOnce([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
+      const read = (part?: 'thumbnail'): Promise<Blob> => files.file(this.chat, id, index, stored, part).blob();
+      const [blob, thumbnail] = await Promise.all([
+        read(),
+        file.thumbnail && read('thumbnail').catch(tolerate(this.parts.session.env)),
+      ]);
+      copies[index] = { ...attachmentOf(file), blob, thumbnail };
+    });
     for (const chat of to) {
       const { timer } = conversationOf(chat);
       await files.send(

@@ -2,7 +2,7 @@
 import type { ChatId, MessageId } from '../../../model';
 import { base64 } from '../../base/bytes';
 import { DELETE, encodeContent, filesOf, LINKING, SHARED } from '../../protocol/content';
-import { heldName } from '../../protocol/files/item';
+import { encryptedFiles, heldName } from '../../protocol/files/item';
 import { indexesOf } from '../../protocol/files/pieces';
 import { encodeEntries, inMessages } from '../../protocol/shared-entries';
 import { isDeleted } from '../../store/chat-state';
@@ -110,7 +110,7 @@ export async function* historyOf(parts: ArchiveParts, chat: ChatId, which: Which
 }
 
 export async function* piecesOf(db: Database, chat: ChatId, message: Message): AsyncGenerator<ArchiveRecord> {
-  for (const file of filesOf(message).filter(({ isOld }) => !isOld)) {
+  for (const file of encryptedFiles(filesOf(message))) {
     const name = heldName({ chat, author: message.author }, file);
     const number = await db.read(raw => raw.getKeyFromIndex('held', 'name', name));
     if (number === undefined) continue;

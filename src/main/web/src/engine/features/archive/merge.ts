@@ -3,7 +3,7 @@ import type { Address, ChatId } from '../../../model';
 import { equal, unhex } from '../../base/bytes';
 import { DAY } from '../../base/time';
 import { DELETE, filesOf } from '../../protocol/content';
-import { heldName } from '../../protocol/files/item';
+import { encryptedFiles, heldName } from '../../protocol/files/item';
 import { idInList, idOfBytes, recordSize } from '../../protocol/files/pieces';
 import type { GroupState } from '../../protocol/group';
 import { laterHlc, timeOf } from '../../protocol/records';
@@ -155,7 +155,7 @@ export class Merge {
     const number = this.numberOf(chat);
     require(number !== undefined, 'a record before its chat');
     const message = await new Rows(this.write, number).get(id);
-    const item = message && filesOf(message).find(one => one.id === file);
+    const item = message && encryptedFiles(filesOf(message)).find(one => one.id === file);
     if (!item || message.changes?.some(({ type }) => type === DELETE)) return;
     const name = heldName({ chat, author: message.author }, item);
     const known = await tx.objectStore('held').index('name').get(name);

@@ -5,9 +5,9 @@ import { SLICE_BYTES } from '../../../file-format';
 const MAX_REQUESTS = 4;
 /** So a picture always finds a connection beside a large transfer. */
 export const MAX_BULK_REQUESTS = 3;
-/** A small request is over after one round trip, so this many count as one whole piece. */
-const SMALL_PER_PIECE = 6;
-export const MAX_SMALL_REQUESTS = MAX_REQUESTS * SMALL_PER_PIECE;
+/** A small request is over after one round trip, so several take the place of one whole piece. */
+export const MAX_SMALL_REQUESTS = 24;
+const SMALL_PER_PIECE = MAX_SMALL_REQUESTS / MAX_REQUESTS;
 
 /** A file up to this size is no bulk transfer. */
 export const SMALL_FILE_BYTES = 8 * 1024 * 1024;

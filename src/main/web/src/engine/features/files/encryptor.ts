@@ -1,5 +1,5 @@
 /** Puts messages with files into the outbox, and encrypts their files there, slice by slice. */
-import { MAX_FILES, SLICE_BYTES } from '../../../file-format';
+import { MAX_FILES, MAX_THUMBNAIL_BYTES, SLICE_BYTES } from '../../../file-format';
 import { type NewFile, type Problem, Refusal } from '../../../model';
 import { hex, utf8 } from '../../base/bytes';
 import { encodeContent, type Text } from '../../protocol/content';
@@ -12,7 +12,7 @@ import type { Outgoing } from '../../store/documents';
 import { LIST } from '../../store/held';
 import type { Budget } from './budget';
 import type { HeldFiles } from './held-files';
-import { type FileItem, fitted, heldName } from '../../protocol/files/item';
+import { type EncryptedFile, type FileItem, fitted, heldName } from '../../protocol/files/item';
 import { ID_BYTES, idOfBytes, indexesOf, pieceCount, sealPiece, sliceLength } from '../../protocol/files/pieces';
 
 const ANY_ID = '00'.repeat(32);
@@ -22,9 +22,20 @@ const CONTENT_HEAD_BYTES = 9;
 /** The message was taken out of the outbox. */
 class Discarded extends Error {}
 
+/** The item of a file that is not encrypted yet. */
+function itemOf({ blob, thumbnail, ...about }: NewFile): FileItem {
+  const item = { ...fitted({ ...about, size: blob.size }), key: '', id: '' };
+  const size = thumbnail?.size ?? 0;
+  return size > 0 && size <= MAX_THUMBNAIL_BYTES ? { ...item, thumbnail: { key: '', id: '', size } } : item;
+}
+
 /** Refuses a message that could not be sent after its upload, with the items that it gets only then. */
 function checkLength(outgoing: Outgoing): void {
-  const files = outgoing.files!.map(file => ({ ...file, key: ANY_ID, id: ANY_ID }));
+  const named = <T extends EncryptedFile>(file: T): T => ({ ...file, key: ANY_ID, id: ANY_ID });
+  const files = outgoing.files!.map(file => ({
+    ...named(file),
+    ...(file.thumbnail && { thumbnail: named(file.thumbnail) }),
+  }));
   const content = { ...(contentToSend(outgoing) as Text), files, timer: 1, previous: { id: ANY_ID, ts: 0 } };
   const bytes = CONTENT_HEAD_BYTES + utf8(outgoing.text).length + encodeContent(content).control.length;
   if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
@@ -32,7 +43,7 @@ function checkLength(outgoing: Outgoing): void {
 
 export class Encryptor {
   /** The files that are not encrypted yet, by their message. They are never stored as they are. */
-  private readonly blobs = new Map<string, readonly Blob[]>();
+  private readonly chosen = new Map<string, readonly NewFile[]>();
   private readonly running = new Map<string, Promise<void>>();
 
   constructor(
@@ -46,8 +57,8 @@ export class Encryptor {
   }
 
   /** A file that this tab has not encrypted yet. */
-  blob(message: string, index: number): Blob | undefined {
-    return this.blobs.get(message)?.[index];
+  blob(message: string, index: number, part?: 'thumbnail'): Blob | undefined {
+    return this.chosen.get(message)?.[index]?.[part ?? 'blob'];
   }
 
   /** Resolves when the message is in the outbox, so that the next one need not wait for a large file. */
@@ -55,37 +66,34 @@ export class Encryptor {
     if (chosen.length > MAX_FILES) throw new Refusal({ code: 'too_many_files', limit: MAX_FILES });
     if (chosen.some(({ blob }) => blob.size === 0)) throw new Refusal({ code: 'file_unreadable' });
     if (chosen.some(({ blob }) => blob.size > largest)) throw new Refusal({ code: 'file_too_large', limit: largest });
-    const files = chosen.map(file => ({ ...fitted({ ...file, size: file.blob.size }), key: '', id: '' }));
-    const outgoing = { ...message, files };
+    const outgoing = { ...message, files: chosen.map(itemOf) };
     checkLength(outgoing);
-    await this.start(
-      outgoing.id,
-      chosen.map(({ blob }) => blob),
-      () => outgoing,
-    ).catch(e => Promise.reject(isStorageFull(e) ? new Refusal({ code: 'file_no_space' }) : e));
+    await this.start(outgoing.id, chosen, () => outgoing).catch(e =>
+      Promise.reject(isStorageFull(e) ? new Refusal({ code: 'file_no_space' }) : e),
+    );
   }
 
   /** Encrypts again after a failure, if this tab still has the files. Returns whether it has. */
   async retry(id: string): Promise<boolean> {
     if (this.table.at(id).peek()?.problem) await this.running.get(id);
-    const blobs = this.blobs.get(id);
-    if (blobs && !this.running.has(id)) await this.start(id, blobs, old => old && { ...old, problem: undefined });
-    return blobs !== undefined;
+    const chosen = this.chosen.get(id);
+    if (chosen && !this.running.has(id)) await this.start(id, chosen, old => old && { ...old, problem: undefined });
+    return chosen !== undefined;
   }
 
   /** Drops the files of messages that have left the outbox. */
   forgetDiscarded(): void {
-    for (const id of this.blobs.keys()) if (!this.running.has(id) && !this.table.at(id).peek()) this.blobs.delete(id);
+    for (const id of this.chosen.keys()) if (!this.running.has(id) && !this.table.at(id).peek()) this.chosen.delete(id);
   }
 
   /** The lock is taken before the message is stored, so that no tab takes it for abandoned. */
-  private start(id: string, blobs: readonly Blob[], edit: (old?: Outgoing) => Outgoing | undefined): Promise<void> {
-    this.blobs.set(id, blobs);
+  private start(id: string, chosen: readonly NewFile[], edit: (old?: Outgoing) => Outgoing | undefined): Promise<void> {
+    this.chosen.set(id, chosen);
     return new Promise((stored, failed) => {
       const work = this.exclusively(id, async () => {
         const outgoing = await this.budget.makingRoom(() => this.table.change(id, edit));
         stored();
-        if (outgoing) await this.encrypt(outgoing, blobs);
+        if (outgoing) await this.encrypt(outgoing, chosen);
       }).finally(() => {
         this.running.delete(id);
         this.forgetDiscarded();
@@ -112,15 +120,21 @@ export class Encryptor {
   }
 
   /** Each attempt has new keys, so no key encrypts two versions of a file that has changed on the disk. */
-  private async encrypt(outgoing: Outgoing, blobs: readonly Blob[]): Promise<void> {
+  private async encrypt(outgoing: Outgoing, chosen: readonly NewFile[]): Promise<void> {
     const { id } = outgoing;
     try {
       await this.held.deleteUnsent(id);
       const files: FileItem[] = [];
-      for (const [index, file] of outgoing.files!.entries())
-        files.push({ ...fitted(file), ...(await this.encryptFile(outgoing, file, blobs[index]!)) });
+      for (const [index, file] of outgoing.files!.entries()) {
+        const { blob, thumbnail } = chosen[index]!;
+        files.push({
+          ...fitted(file),
+          ...(await this.encryptFile(outgoing, file, blob)),
+          ...(file.thumbnail && { thumbnail: await this.encryptFile(outgoing, file.thumbnail, thumbnail!) }),
+        });
+      }
       await this.table.change(id, old => old && { ...old, files, problem: undefined });
-      this.blobs.delete(id);
+      this.chosen.delete(id);
     } catch (e) {
       if (e instanceof Discarded) return;
       reportIfUnexpected(this.session.env, e);
@@ -129,8 +143,7 @@ export class Encryptor {
     }
   }
 
-  private async encryptFile({ id: message, chat }: Outgoing, file: FileItem, blob: Blob) {
-    const { size } = file;
+  private async encryptFile({ id: message, chat }: Outgoing, { size }: EncryptedFile, blob: Blob) {
     const [key, context] = [hex(this.session.env.random(32)), { chat, author: this.session.self }];
     const number = await this.budget.makingRoom(() => this.held.begin(message, chat, size));
     const append = async (index: number, bytes: Uint8Array, name?: string): Promise<void> => {
@@ -153,8 +166,8 @@ export class Encryptor {
       await pause();
     }
     const id = hex(idOfBytes(list));
-    await append(LIST, list, heldName(context, { ...file, key, id }));
-    return { key, id };
+    await append(LIST, list, heldName(context, { key, id, size }));
+    return { key, id, size };
   }
 
   private async fail(id: string, problem: Problem): Promise<void> {

@@ -4,7 +4,7 @@ import type { ChatId, MessageId, NewFile } from '../../../model';
 import { Cache } from '../../base/cache';
 import type { Cancel } from '../../base/environment';
 import { filesOf } from '../../protocol/content';
-import { type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
+import { type EncryptedFile, type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
 import { timeOf } from '../../protocol/records';
 import { isDeleted } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
@@ -36,7 +36,8 @@ const TRIM_MS = 5_000;
 /** The progress of an upload is shown in this many steps. */
 const STEPS = 200;
 
-const keyOf = (chat: ChatId, message: MessageId, index: number): string => `${chat} ${message} ${index}`;
+const partOf = (item: FileItem | undefined, part?: 'thumbnail'): EncryptedFile | undefined =>
+  part ? item?.thumbnail : item?.isOld ? undefined : item;
 
 export class Files {
   readonly largest = computed(() => {
@@ -148,14 +149,14 @@ export class Files {
    * @param id the message's id on the page
    * @param stored the message, if the caller has it and it is not in the outbox
    */
-  file(chat: ChatId, id: MessageId, index: number, stored: Message | undefined): MessageFile {
-    const key = keyOf(chat, id, index);
+  file(chat: ChatId, id: MessageId, index: number, stored: Message | undefined, part?: 'thumbnail'): MessageFile {
+    const key = `${chat} ${id} ${index} ${part}`;
     if (stored?.local) this.sentAs.set(stored.local, stored.id);
     if (!this.known.has(key)) {
       if (this.known.size >= KEPT_FILES) this.dropUnused();
       const outgoing = this.tables.outgoing.at(id).peek();
-      const { size = 0 } = (stored ? filesOf(stored) : outgoing?.files)?.[index] ?? {};
-      const file = new MessageFile(size, () => this.locate(chat, id, index), this.parts);
+      const { size = 0 } = partOf((stored ? filesOf(stored) : outgoing?.files)?.[index], part) ?? {};
+      const file = new MessageFile(size, () => this.locate(chat, id, index, part), this.parts);
       this.known.set(key, file);
       this.session.background(file.refresh());
     }
@@ -163,11 +164,11 @@ export class Files {
   }
 
   /** Reads the item each time, so that nothing is served of a message that was erased. */
-  private async locate(chat: ChatId, id: MessageId, index: number): Promise<Source | Blob> {
+  private async locate(chat: ChatId, id: MessageId, index: number, part?: 'thumbnail'): Promise<Source | Blob> {
     const outgoing = this.tables.outgoing.at(id).peek();
     if (outgoing) {
-      const item = outgoing.files?.[index];
-      const unencrypted = this.encryptor.blob(id, index);
+      const item = partOf(outgoing.files?.[index], part);
+      const unencrypted = this.encryptor.blob(id, index, part);
       if (unencrypted) return unencrypted;
       // Another tab is encrypting it.
       if (item && !item.id) throw new Unavailable(outgoing.problem ? 'gone' : 'arriving');
@@ -176,11 +177,11 @@ export class Files {
     const message = await this.session.store.db.message(this.tables.chat.numberOf(chat)!, this.sentAs.get(id) ?? id);
     if (!message || isDeleted(this.tables.chat.at(chat).peek()!, message)) throw new Unavailable('gone');
     const place = { chat, author: message.author, message: message.id, time: timeOf(message.hlc) };
-    return this.sourceOf(filesOf(message)[index], place);
+    return this.sourceOf(partOf(filesOf(message)[index], part), place);
   }
 
-  private sourceOf(item: FileItem | undefined, place: Omit<Source, 'item'>): Source {
-    if (!item || item.isOld) throw new Unavailable('gone');
+  private sourceOf(item: EncryptedFile | undefined, place: Omit<Source, 'item'>): Source {
+    if (!item) throw new Unavailable('gone');
     return { ...place, item };
   }
 

@@ -8,12 +8,12 @@ import type { Message } from '../../store/documents';
 import { deleteHeld, deleteUnsent, LIST } from '../../store/held';
 import type { HeldFile, Write } from '../../store/schema';
 import type { Store } from '../../store/store';
-import { type FileContext, type FileItem, heldName } from '../../protocol/files/item';
+import { type EncryptedFile, type FileContext, heldName } from '../../protocol/files/item';
 import { recordSize } from '../../protocol/files/pieces';
 
 /** A file of a message that is stored, or in the outbox. */
 export interface Source extends FileContext {
-  readonly item: FileItem;
+  readonly item: EncryptedFile;
   /** Absent in the outbox. */
   readonly message?: MessageId;
   /** When the message was sent. */

@@ -1,4 +1,7 @@
-/** Fetches the pictures and voice messages of accepted chats before they expire. Only the leader tab does it. */
+/**
+ * Fetches the pictures and voice messages of accepted chats before they expire; of a picture with a thumbnail only
+ * that. Only the leader tab does it.
+ */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';
 import { isDeleted } from '../../store/chat-state';
@@ -68,7 +71,7 @@ export class Prefetcher {
     const time = timeOf(message.hlc);
     const sources = filesOf(message)
       .filter(isFetchedUnasked)
-      .map(item => ({ chat, author: message.author, item, message: id, time }));
+      .map(file => ({ chat, author: message.author, item: file.thumbnail ?? file, message: id, time }));
     let isDone = true;
     await severalAtOnce(await this.toFetch(sources), MAX_SMALL_REQUESTS, async source => {
       try {

@@ -3,7 +3,7 @@ import type { Transfer } from './file-api';
 import { type ChatId, Refusal } from '../../../model';
 import { unhex } from '../../base/bytes';
 import { severalAtOnce } from '../../base/lists';
-import type { FileItem } from '../../protocol/files/item';
+import type { EncryptedFile } from '../../protocol/files/item';
 import { idInList, indexesOf, recordSize, sliceLength } from '../../protocol/files/pieces';
 import type { ChatAddress } from '../../store/documents';
 import { LIST } from '../../store/held';
@@ -33,17 +33,17 @@ interface UploadOptions {
 export async function uploadFiles(
   { session: { self }, api, held }: UploadParts,
   chat: ChatAddress,
-  files: readonly FileItem[],
+  files: readonly EncryptedFile[],
   transfer: Transfer,
   { isAnnounced, progress, advanced }: UploadOptions,
 ): Promise<void> {
-  const pathOf = ({ id }: FileItem): string => filePath(self, id);
-  const read = async (item: FileItem, index: number): Promise<Uint8Array> => {
+  const pathOf = ({ id }: EncryptedFile): string => filePath(self, id);
+  const read = async (item: EncryptedFile, index: number): Promise<Uint8Array> => {
     const bytes = await held.get({ chat: chat.id, author: self, item, time: 0 }, index);
     if (!bytes) throw new Refusal({ code: 'file_lost' });
     return bytes;
   };
-  const forEachFile = (work: (file: FileItem, at: number) => Promise<void>): Promise<void> =>
+  const forEachFile = (work: (file: EncryptedFile, at: number) => Promise<void>): Promise<void> =>
     severalAtOnce([...files.entries()], MAX_SMALL_REQUESTS, ([at, file]) => work(file, at));
   const lacking: Lacking[] = [];
   await forEachFile(async (file, at) => {
@@ -58,7 +58,7 @@ export async function uploadFiles(
   const size = files.reduce((sum, file) => sum + file.size, 0);
   let done = pieces.reduce((sum, { file, index }) => sum - sliceLength(file.size, index), size);
   progress?.(done);
-  const lists = new Map<FileItem, Uint8Array>();
+  const lists = new Map<EncryptedFile, Uint8Array>();
   await forEachFile(async (file, at) => {
     const list = await read(file, LIST);
     lists.set(file, list);

@@ -3,6 +3,7 @@ import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { type Problem, Refusal } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
 import { backOff } from '../../base/while-due';
+import { encryptedFiles } from '../../protocol/files/item';
 import { isHeld } from '../../store/chat-state';
 import type { Chat, Outgoing } from '../../store/documents';
 import { bytesToSend, isEncrypted, needsUpload } from '../../store/messages/outgoing';
@@ -121,7 +122,7 @@ export class Uploads {
     if (!(await this.tables.outgoing.change(id, old => (old && !old.announced ? { ...old, announced: true } : old))))
       return;
     const progress = (done: number): void => this.parts.progress(id, done);
-    await uploadFiles(this.parts, chat, files, transfer, {
+    await uploadFiles(this.parts, chat, encryptedFiles(files), transfer, {
       isAnnounced: outgoing.announced === true,
       progress,
       advanced,

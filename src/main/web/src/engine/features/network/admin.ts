@@ -17,6 +17,7 @@ import { concat, uint, unhex } from '../../base/bytes';
 import { within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
 import { filesOf } from '../../protocol/content';
+import { encryptedFiles } from '../../protocol/files/item';
 import { isSealed } from '../../protocol/e2ee/sealed';
 import { roleOf } from '../../protocol/group';
 import { clean } from '../../protocol/names';
@@ -345,7 +346,7 @@ export class AdminActions implements Admin {
       return { type: wire.msg_type, control: wire.control ?? '', author: wire.author };
     };
     const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(tolerate(this.session.env)));
-    return found ? filesOf(found).flatMap(({ id, isOld }) => (isOld ? [] : filePurgeId(found.author, id))) : [];
+    return found ? encryptedFiles(filesOf(found)).map(({ id }) => filePurgeId(found.author, id)) : [];
   }
 
   /** As many ops as the lists need. An author's groups that nobody else uses are purged too. */

@@ -1,4 +1,4 @@
-/** The item by which a message names a file. Unlike the rest of this folder, the first screen needs it. */
+/** The items by which a message names a file. Unlike the rest of this folder, the first screen needs them. */
 import { SLICE_BYTES } from '../../../file-format';
 import type { Address, Attachment, ChatId } from '../../../model';
 import { base64, concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex, utf8 } from '../../base/bytes';
@@ -9,13 +9,21 @@ const MAX_PIECES = 8_192;
 export const MAX_FILE_BYTES = MAX_PIECES * SLICE_BYTES;
 const MAX_PREVIEW_BYTES = 32;
 const MAX_NAME_BYTES = 146;
+const THUMBNAIL_ITEM_BYTES = 98;
 const MAX_OLD_FILE_BYTES = 2 * 1024 * 1024;
 
-export interface FileItem extends Attachment {
+/** What it takes to fetch and decrypt a file or a thumbnail. */
+export interface EncryptedFile {
   /** In hex, like the id. Both are empty in the outbox until the file is encrypted. */
   readonly key: string;
   /** The hash of the list of its pieces. */
   readonly id: string;
+  /** Before encryption. */
+  readonly size: number;
+}
+
+export interface FileItem extends Attachment, EncryptedFile {
+  readonly thumbnail?: EncryptedFile;
   /** An earlier version has sent it. Its `id` is the SHA-256 of its bytes, and no node serves it. */
   readonly isOld?: true;
 }
@@ -26,17 +34,30 @@ export interface FileContext {
   readonly author: Address;
 }
 
+/** All that nodes and devices store for these items. Whatever keeps, sends or deletes files goes by it. */
+export const encryptedFiles = (items: readonly FileItem[]): EncryptedFile[] =>
+  items.flatMap(item => (item.isOld ? [] : item.thumbnail ? [item, item.thumbnail] : [item]));
+
 /** What a device stores a file under. It includes the key, so it cannot be linked to a message that was erased. */
-export const heldName = ({ chat, author }: FileContext, { key, id, size }: FileItem): string =>
+export const heldName = ({ chat, author }: FileContext, { key, id, size }: EncryptedFile): string =>
   hex(hash('parley/held-file/1', unhex(key), unhex(id), uint(size, 4), unhex(chat), unhex(author)));
 
-export const attachmentOf = ({ name, size, width, height, milliseconds, preview }: Attachment): Attachment => ({
+export const attachmentOf = ({
   name,
   size,
   width,
   height,
   milliseconds,
   preview,
+  thumbnail,
+}: Attachment): Attachment => ({
+  name,
+  size,
+  width,
+  height,
+  milliseconds,
+  preview,
+  ...(thumbnail && { thumbnail: { size: thumbnail.size } }),
 });
 
 /** Sanitizes a file name: removes path separators, reserved characters, and characters that hide or reverse text. */
@@ -53,8 +74,10 @@ function shortened(name: string): string {
 
 const within = (value: number, largest: number): number => Math.max(0, Math.min(Math.round(value) || 0, largest));
 
+type Description = Omit<Attachment, 'thumbnail'>;
+
 /** Makes a description fit into an item. */
-export const fitted = ({ name, size, width, height, milliseconds, preview }: Attachment): Attachment => ({
+export const fitted = ({ name, size, width, height, milliseconds, preview }: Description): Description => ({
   name: shortened(fileName(name)),
   size,
   width: within(width, 0xffff),
@@ -77,6 +100,20 @@ export function encodeFileItem(file: FileItem): Uint8Array {
     small,
     utf8(name),
   );
+}
+
+export const encodeThumbnailItem = (file: FileItem, { key, id, size }: EncryptedFile): Uint8Array =>
+  concat(unhex(file.id), unhex(key), unhex(id), uint(size, 2));
+
+/** Gives each file the thumbnail of the first valid item that names it. */
+export function withThumbnails(files: readonly FileItem[], values: readonly Uint8Array[]): FileItem[] {
+  const thumbnails = new Map<string, EncryptedFile>();
+  for (const value of values.filter(({ length }) => length === THUMBNAIL_ITEM_BYTES)) {
+    const reader = new Reader(value);
+    const [file, key, id, size] = [hex(reader.take(32)), hex(reader.take(32)), hex(reader.take(32)), reader.uint(2)];
+    if (size > 0 && !thumbnails.has(file)) thumbnails.set(file, { key, id, size });
+  }
+  return files.map(file => (thumbnails.has(file.id) ? { ...file, thumbnail: thumbnails.get(file.id)! } : file));
 }
 
 function decoding(value: Uint8Array, read: (reader: Reader) => FileItem | undefined): FileItem | undefined {

@@ -5,6 +5,7 @@ import type { Environment } from '../../base/environment';
 import { type Content, DELETE, EDIT, REACTION, TEXT, TIMER } from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
+import { encryptedFiles } from '../../protocol/files/item';
 import { ALL, type Markup } from '../../protocol/items';
 import { hlcAt } from '../../protocol/records';
 import type { Chat, Outgoing } from '../documents';
@@ -25,7 +26,7 @@ export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'menti
 });
 
 export const bytesToSend = (outgoing: Outgoing): number =>
-  (outgoing.files ?? []).reduce((sum, { size }) => sum + size, 0);
+  encryptedFiles(outgoing.files ?? []).reduce((sum, { size }) => sum + size, 0);
 
 /** Whether the files of a message have their keys and ids. */
 export const isEncrypted = ({ files }: Outgoing): boolean => files !== undefined && files.every(({ id }) => id);

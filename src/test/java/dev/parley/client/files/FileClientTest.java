@@ -331,6 +331,31 @@ class FileClientTest {
   }
 
   @Test
+  void a_thumbnail_is_fetched_like_a_file_and_withdrawn_with_its_picture() {
+    await(ada.send(ben.dialog(), FileUpload.of("small", content(100))));
+    Attachment small = ben.latest(ada.dialog()).file();
+    await(ada.send(ben.dialog(), FileUpload.of("large", content(SLICE + 9))));
+    Attachment large = ben.latest(ada.dialog()).file();
+    Attachment photo =
+        new Attachment(large.key(), large.id(), large.size(), 4, 3, 0, Bytes.EMPTY, "a.jpg", small);
+    Content text = Content.Text.of("").withFiles(List.of(photo));
+    Hash message =
+        await(ada.chat().encrypted().send(ben.dialog(), text.toDraft(), WriteConcern.COMMITTED))
+            .receipt()
+            .key();
+
+    FileDownload received = ben.latest(ada.dialog());
+    FileDownload thumbnail =
+        FileDownload.of(ada.dialog(), ada.key().address(), received.file().thumbnail());
+    assertThat(await(ben.files().read(received))).isEqualTo(content(SLICE + 9));
+    assertThat(await(ben.files().read(thumbnail))).isEqualTo(content(100));
+
+    await(ada.chat().delete(ben.dialog(), List.of(message)));
+
+    assertThat(List.of(large.id(), small.id())).noneMatch(ada::isLive);
+  }
+
+  @Test
   void a_message_that_cannot_be_sent_is_refused_before_any_upload() {
     FileUpload small = FileUpload.of("n".repeat(200), content(2_000));
     Outgoing album = Outgoing.of("a".repeat(Content.MAX_TEXT_BYTES));

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.Malformed;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
 import dev.parley.client.media.Picture;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
@@ -89,6 +90,27 @@ class FileVectorsTest {
           .map(Attachment::name)
           .isEqualTo(names);
     }
+  }
+
+  @Test
+  void a_file_has_the_thumbnail_of_the_first_valid_item_that_names_it() {
+    for (JsonNode vector : VECTORS.get("thumbnails")) {
+      List<Attachment> expected = new ArrayList<>();
+      vector.get("thumbnails").forEach(it -> expected.add(it.isNull() ? null : thumbnail(it)));
+      assertThat(Attachment.in(hex(vector.get("control"))))
+          .as(vector.get("name").asText())
+          .map(Attachment::thumbnail)
+          .isEqualTo(expected);
+    }
+    Bytes control = hex(VECTORS.get("thumbnails").get(0).get("control"));
+    assertThat(Content.Text.of("").withFiles(Attachment.in(control)).toDraft().control())
+        .isEqualTo(control);
+  }
+
+  private static Attachment thumbnail(JsonNode vector) {
+    Hash id = Hash.parse(vector.get("file_id").asText());
+    return new Attachment(
+        hex(vector.get("key")), id, vector.get("size").asInt(), 0, 0, 0, Bytes.EMPTY, "");
   }
 
   @Test

@@ -1,0 +1,120 @@
+// Photos and their thumbnails between two people.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Node } from '../nodes.mjs';
+import { launch } from './browser.mjs';
+import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
+
+const { url: node } = await new Node('local').start();
+
+let browser, ada, ken;
+before(async () => {
+  browser = await launch();
+  ada = await openPage(browser, node);
+  await start(ada, 'Ada');
+  ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`, { phone: true });
+  await start(ken, 'Ken');
+  await write(ken, 'Show me');
+  await openRequest(ada, 'Show me');
+  await press(ada, 'Accept');
+});
+after(() => browser?.close());
+
+/** Ada sends a picture that has details at every scale, as a photo has. */
+async function send(caption, width = 1600, height = 1200) {
+  const data = await ada.evaluate(
+    ([width, height]) => {
+      const canvas = Object.assign(document.createElement('canvas'), { width, height });
+      const context = canvas.getContext('2d');
+      let seed = 1;
+      const next = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+      for (let side = 2048; side >= 4; side /= 2) {
+        for (let i = 0; i < Math.max(20, (width * height) / side ** 2); i++) {
+          context.fillStyle = `hsl(${100 + 120 * next()} 40% ${100 * next()}% / ${side > 64 ? 0.5 : 0.12})`;
+          context.fillRect(width * next() - side / 2, height * next() - side / 2, side, side);
+        }
+      }
+      return canvas.toDataURL('image/jpeg').split(',')[1];
+    },
+    [width, height],
+  );
+  const file = { name: 'pier.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(data, 'base64') };
+  await ada.locator('input[type=file]').setInputFiles(file);
+  await write(ada, caption);
+}
+
+const tile = caption => ken.locator('.message').getByRole('img', { name: caption });
+const viewer = () => ken.getByRole('dialog');
+const widthOf = image => image.evaluate(one => one.decode().then(() => one.naturalWidth));
+
+/** Lets a function answer Ken's requests for pieces from now on. */
+async function answerPieces(answer) {
+  await ken.unrouteAll({ behavior: 'ignoreErrors' });
+  await ken.route('**/pieces/*', answer);
+}
+
+const refuse = route => route.fulfill({ status: 404, json: { code: 'not_found' } });
+
+test('a bubble costs a tenth of its photo, and the viewer shows the thumbnail in the place of the photo until that is there', async () => {
+  const sizes = [];
+  let release;
+  const released = new Promise(resolve => (release = resolve));
+  let isOpened = false;
+  await answerPieces(async route => {
+    if (isOpened) await released;
+    const response = await route.fetch();
+    sizes.push((await response.body()).length);
+    await route.fulfill({ response });
+  });
+  await send('The pier');
+  assert.equal(await widthOf(tile('The pier')), 584);
+  assert.equal(sizes.length, 1);
+
+  isOpened = true;
+  await tile('The pier').click();
+  const image = viewer().locator('.viewer-photo img');
+  assert.equal(await widthOf(image), 584);
+  const box = await image.boundingBox();
+  release();
+  await viewer().locator('.viewer-photo img[alt=""]').waitFor({ state: 'detached' });
+
+  assert.deepEqual([await widthOf(image), await image.boundingBox()], [1600, box]);
+  const [thumbnail, ...pieces] = sizes;
+  assert.ok(thumbnail <= pieces.reduce((a, b) => a + b) / 10, `${sizes}`);
+  await press(ken, 'Close');
+});
+
+test('the viewer keeps the thumbnail of a photo that has expired, and says so', async () => {
+  await ken.unrouteAll({ behavior: 'ignoreErrors' });
+  await send('The old pier');
+  await tile('The old pier').waitFor();
+  await answerPieces(refuse);
+
+  await tile('The old pier').click();
+
+  const slide = viewer().locator('.viewer-slide:not([inert])');
+  await slide.getByText(/expired/i).waitFor();
+  assert.equal(await widthOf(slide.locator('img')), 584);
+  await press(ken, 'Close');
+});
+
+test('attack: a bubble shows the photo itself if its thumbnail is damaged', async () => {
+  let first;
+  await answerPieces(route => {
+    const url = route.request().url();
+    return url === (first ??= url) ? route.fulfill({ body: 'something else' }) : route.continue();
+  });
+
+  await send('The other pier');
+
+  assert.equal(await widthOf(tile('The other pier')), 1600);
+});
+
+test('a small photo has no thumbnail', async () => {
+  const asked = [];
+  await answerPieces(route => (asked.push(route.request().url()), route.continue()));
+
+  await send('The small pier', 600, 300);
+
+  assert.deepEqual([await widthOf(tile('The small pier')), asked.length], [600, 1]);
+});
