@@ -322,6 +322,23 @@ describe('receiving files', () => {
     assert.equal(String(await loaded(file)), 'the plans');
   });
 
+  test('an album goes on while its pieces come before their lists, as long as some arrive', async context => {
+    const link = await fileProxy(context);
+    const { atAda, atBen } = await talk(link.url);
+    // Each attempt begins with lists or states, and gets one piece through.
+    let takesPiece = false;
+    link.answer = (request, response) => {
+      const isRefused = isPiece(request, 'PUT') && !takesPiece;
+      if (request.url!.startsWith('/files/')) takesPiece = !isPiece(request, 'PUT');
+      return isRefused && refuse(response, 409, 'list_missing');
+    };
+
+    await atAda.send({ text: 'plans', files: [...'abcde'].map(letter => newFile(letter)) });
+
+    assert.equal(String(await loaded(await fileWith(atBen, 'plans', 4))), 'e');
+    assert.equal(link.pieces('PUT').length, 5 + 4 + 3 + 2 + 1);
+  });
+
   test('the budget deletes the least recently used files, and never one that is not sent', async context => {
     const link = await fileProxy(context);
     const { ben, atAda, atBen, id } = await talk(undefined, link.url);

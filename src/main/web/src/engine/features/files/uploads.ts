@@ -17,7 +17,7 @@ import type { FileApi, Transfer } from './file-api';
 import type { HeldFiles } from './held-files';
 import { uploadFiles } from './upload-files';
 
-/** How often an upload begins again because the node has lost its record or its list. */
+/** How often in a row an upload begins again because the node has lost its record or its list. */
 const RESTARTS = 3;
 
 interface Parts {
@@ -89,7 +89,9 @@ export class Uploads {
     if (!isEncrypted(outgoing.at(id).peek()!)) return this.parts.encryptor.settle(id);
     for (let failures = 0, restarts = 0; !signal.aborted; failures++) {
       try {
-        await this.parts.session.activity.track(this.upload(outgoing.at(id).peek()!, transfer, () => (failures = 0)));
+        await this.parts.session.activity.track(
+          this.upload(outgoing.at(id).peek()!, transfer, () => (failures = restarts = 0)),
+        );
         return void (await outgoing.change(id, old => old && { ...old, uploaded: this.parts.session.env.now() }));
       } catch (e) {
         if (signal.aborted) return reportIfUnexpected(this.parts.session.env, e);
