@@ -11,6 +11,8 @@ import dev.parley.node.store.rows.ConflictOrder;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.Keys;
+import dev.parley.node.store.rows.MessageKeys;
+import dev.parley.node.store.rows.MessageValue;
 import dev.parley.node.store.rows.Tag;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
@@ -81,8 +83,22 @@ final class ReadMarkWrites {
 
   private void arrived(ReadMark mark) throws RocksDBException {
     Address peer = inbox.peer(mark.chat(), mark.author());
-    long others = peer == null ? Tag.reads(mark.chat()) : Tag.user(peer);
-    batch.arrived(mark, Tag.user(mark.author()), others);
+    Address told = peer == null ? authorAt(mark.chat(), mark.position()) : peer;
+    batch.arrived(mark, Tag.user(mark.author()), told == null ? Tag.NONE : Tag.user(told));
+  }
+
+  /**
+   * Who wrote a group's last message up to a position; null if there is none. Only that member is
+   * told: if all were, each message would cause events for the square of their number.
+   */
+  private Address authorAt(Hash chat, long position) {
+    byte[] place = MessageKeys.group(chat);
+    try (RocksIterator rows = database.within(Column.MESSAGES)) {
+      rows.seekForPrev(MessageKeys.at(place, position + 1));
+      return rows.isValid() && Keys.startsWith(rows.key(), place)
+          ? MessageValue.author(rows.value())
+          : null;
+    }
   }
 
   private void unindex(ReadMark held) throws RocksDBException {

@@ -1,6 +1,7 @@
 package dev.parley.node.store.events;
 
 import dev.parley.base.TokenBucket;
+import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.bus.events.EventPage.Resync;
@@ -57,6 +58,19 @@ final class EventFeed {
   /** What it takes to check whether a subscriber has accepted a group. */
   private static final int ROWS_A_FELLOW = 3;
 
+  /**
+   * The rate limit for the signals of one group: enough for eight members who type at once. Without
+   * it, a thousand who type would cause a million events.
+   */
+  private static final int SIGNALS_PER_SECOND = 2;
+
+  static final int SIGNAL_BURST = 8;
+
+  /** The groups whose rate of signals is remembered. */
+  private static final int MAX_SIGNAL_GROUPS = 4_096;
+
+  private final TokenBuckets<Hash> signals =
+      new TokenBuckets<>(SIGNALS_PER_SECOND, SIGNAL_BURST, MAX_SIGNAL_GROUPS);
   private final Database database;
   private final EventCursors cursors;
   private final LongSupplier clock;
@@ -99,7 +113,7 @@ final class EventFeed {
     fellowMembers = new FellowMembers(database, new GroupRows(database));
     index = new ArrivalIndex(random.nextLong());
     registry = new SubscriberRegistry(wire, random, maxMemberships);
-    missed = new MissedEvents(database, index, reads, registry);
+    missed = new MissedEvents(database, index, reads);
     newest = ArrivalLog.last(database);
     try {
       ArrivalLog.after(database, -1, Integer.MAX_VALUE, this::follow);
@@ -190,10 +204,10 @@ final class EventFeed {
     if (signal.peer() != null) {
       return Stream.ofNullable(registry.user(signal.peer()));
     }
-    Set<Subscriber> found = registry.find(Tag.group(signal.chat()));
-    return found.size() > SubscriberRegistry.MAX_READERS
-        ? Stream.empty()
-        : found.stream().filter(subscriber -> subscriber.groups().contains(signal.chat()));
+    return signals.tryTake(signal.chat(), clock.getAsLong())
+        ? registry.find(Tag.group(signal.chat())).stream()
+            .filter(subscriber -> subscriber.groups().contains(signal.chat()))
+        : Stream.empty();
   }
 
   /** Forgets listeners that have been silent for too long. */
@@ -234,7 +248,8 @@ final class EventFeed {
   }
 
   private void dispatch(Arrival arrival) {
-    Set<Subscriber> candidates = find(arrival);
+    Set<Subscriber> candidates =
+        union(registry.find(arrival.tag()), registry.find(arrival.other()));
     boolean isIdentity = isIdentityOutsideRoster(arrival);
     Event found = candidates.isEmpty() && !isIdentity ? null : reads.event(arrival);
     if (found == null) {
@@ -266,14 +281,6 @@ final class EventFeed {
         registry.member(reader, mark.chat(), true);
       }
     }
-  }
-
-  /** The subscribers that an arrival may concern, found by its tags. */
-  private Set<Subscriber> find(Arrival arrival) {
-    long group = Tag.groupOfReads(arrival.other());
-    Set<Subscriber> others = registry.find(group == Tag.NONE ? arrival.other() : group);
-    boolean isCrowd = group != Tag.NONE && others.size() > SubscriberRegistry.MAX_READERS;
-    return union(registry.find(arrival.tag()), isCrowd ? Set.of() : others);
   }
 
   private static Set<Subscriber> union(Set<Subscriber> one, Set<Subscriber> other) {

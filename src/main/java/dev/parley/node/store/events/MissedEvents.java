@@ -12,7 +12,6 @@ import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Reads the events that a stream has missed since its cursor, page by page. */
@@ -23,9 +22,6 @@ final class MissedEvents {
 
   /** The most arrivals to read for a page, since some no longer produce an event. */
   private static final int MAX_ARRIVALS_PER_PAGE = 1_000;
-
-  /** The most read positions to look up in a group, since most of them replace earlier ones. */
-  private static final int MAX_READ_POSITIONS = 256;
 
   /**
    * A page of events.
@@ -39,14 +35,11 @@ final class MissedEvents {
   private final ArrivalIndex index;
   private final EventReads reads;
   private final InboxChats chats;
-  private final SubscriberRegistry audience;
 
-  MissedEvents(
-      Database database, ArrivalIndex index, EventReads reads, SubscriberRegistry audience) {
+  MissedEvents(Database database, ArrivalIndex index, EventReads reads) {
     this.database = database;
     this.index = index;
     this.reads = reads;
-    this.audience = audience;
     chats = new InboxChats(database);
   }
 
@@ -92,16 +85,10 @@ final class MissedEvents {
     index.find(Tag.user(subscriber.user()), after, MAX_MISSED + 1, found::add);
     for (Hash chat : subscriber.groups()) {
       index.find(Tag.group(chat), after, found.left(), found::add);
-      if (audience.sharesReadPositions(chat)) {
-        index.find(Tag.reads(chat), after, MAX_READ_POSITIONS, found::add);
-      }
     }
-    Map<Hash, Address> dialogs = chats.dialogs(subscriber.user(), InboxKeys.DIALOGS);
-    dialogs.forEach(
-        (chat, peer) -> {
-          index.find(Tag.identity(peer), after, 1, found::add);
-          index.find(Tag.reads(chat), after, 2, found::add);
-        });
+    for (Address peer : chats.dialogs(subscriber.user(), InboxKeys.DIALOGS).values()) {
+      index.find(Tag.identity(peer), after, 1, found::add);
+    }
     fellows.forEach(fellow -> index.find(Tag.identity(fellow), after, 1, found::add));
     return found.inOrder();
   }

@@ -27,12 +27,6 @@ final class SubscriberRegistry {
    */
   static final long MAX_MEMBERSHIPS = Runtime.getRuntime().maxMemory() / 1_000;
 
-  /**
-   * Read positions and signals are sent only in groups with at most this many subscribers. In
-   * larger groups each new message would cause millions of events.
-   */
-  static final int MAX_READERS = 256;
-
   private final Listener.Wire wire;
   private final Random random;
   private final long maxMemberships;
@@ -79,11 +73,6 @@ final class SubscriberRegistry {
   /** The subscribers that an arrival with this tag may concern. */
   Set<Subscriber> find(long tag) {
     return byTag.getOrDefault(tag, Map.of()).keySet();
-  }
-
-  /** Whether a group has few enough subscribers that they get each other's read positions. */
-  boolean sharesReadPositions(Hash chat) {
-    return find(Tag.group(chat)).size() <= MAX_READERS;
   }
 
   /** Adds a live stream. */

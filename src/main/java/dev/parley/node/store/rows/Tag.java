@@ -17,7 +17,6 @@ public final class Tag {
 
   private static final long USER = 0;
   private static final long GROUP = 1;
-  private static final long READS = 2;
   private static final long IDENTITY = 3;
 
   private Tag() {}
@@ -32,11 +31,6 @@ public final class Tag {
     return of(GROUP, chat);
   }
 
-  /** The read positions in a group. */
-  public static long reads(Hash chat) {
-    return of(READS, chat);
-  }
-
   /**
    * The identity of a user, for dialog partners and fellow members at a node that is not private.
    */
@@ -46,11 +40,5 @@ public final class Tag {
 
   private static long of(long purpose, Bytes id) {
     return purpose << ID_BITS | Keys.longAt(id.view(), 0) >>> Long.SIZE - ID_BITS;
-  }
-
-  /** The tag of the group whose read positions have this tag; {@link #NONE} for other tags. */
-  @SuppressWarnings("XorPower") // XOR is meant.
-  public static long groupOfReads(long tag) {
-    return tag >>> ID_BITS == READS ? tag ^ (READS ^ GROUP) << ID_BITS : NONE;
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.events.Event;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.rows.ArrivalLog;
@@ -22,14 +23,17 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the streams of a group's users are told. */
 class GroupEventsTest {
@@ -252,21 +256,78 @@ class GroupEventsTest {
     assertThat(feed.open(bob, before).keys()).containsExactly(removed.key());
   }
 
+  private ReadMark read(Address reader, Message message) {
+    return take(ReadMark.of(group, message.hlc(), Records.signed(reader, ++ts)));
+  }
+
   @Test
-  void members_get_read_events_unless_very_many_listen() {
+  void a_read_position_goes_to_its_reader_and_to_the_author_of_the_message_there() {
+    take(add(alice, carol, Role.MEMBER, take(add(alice, bob, Role.MEMBER, create))));
+    take(message(alice));
+    Message second = take(message(bob));
+    take(message(alice));
+    String before = cursor();
+    List<TestStream> live = Stream.of(alice, bob, carol).map(feed::open).toList();
+
+    read(carol, second);
+
+    assertThat(live).extracting(stream -> stream.events.size()).containsExactly(0, 1, 1);
+    assertThat(live)
+        .extracting(stream -> feed.open(stream.user, before).events.size())
+        .containsExactly(0, 1, 1);
+  }
+
+  @Test
+  void an_author_who_was_removed_gets_no_read_position() {
+    MemberOp added = take(add(alice, bob, Role.MEMBER, create));
+    Message message = take(message(bob));
+    take(remove(alice, bob, added));
+    TestStream stream = feed.open(bob);
+    read(alice, message);
+    assertThat(stream.events).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {250, 1_000})
+  void no_action_costs_more_than_three_events_for_each_member(int size) {
+    List<Address> others = IntStream.range(1, size).mapToObj(i -> user(100 + i)).toList();
     MemberOp last = create;
-    List<Address> members = new ArrayList<>();
-    for (int i = 0; i < SubscriberRegistry.MAX_READERS; i++) {
-      members.add(user(100 + i));
-      last = take(add(alice, members.get(i), Role.MEMBER, last));
+    for (Address member : others) {
+      last = take(add(alice, member, Role.MEMBER, last));
     }
-    List<TestStream> streams = new ArrayList<>(List.of(feed.open(alice)));
-    members.subList(1, members.size()).forEach(member -> streams.add(feed.open(member)));
-    ReadMark few = take(ReadMark.of(group, 1, Records.signed(members.get(0), ++ts)));
-    assertThat(streams).allSatisfy(stream -> assertThat(stream.keys()).containsExactly(few.key()));
-    TestStream reader = feed.open(members.get(0));
-    take(ReadMark.of(group, 2, Records.signed(members.get(0), ++ts)));
-    assertThat(streams).allSatisfy(stream -> assertThat(stream.events).hasSize(1));
-    assertThat(reader.keys()).containsExactly(few.key());
+    Message welcome = take(message(alice));
+    others.forEach(member -> read(member, welcome));
+    feed.open(alice);
+    others.forEach(feed::open);
+
+    Message text = take(message(alice));
+    others.forEach(member -> read(member, text));
+    assertThat(takeCount()).as("a text that all read").isEqualTo(3 * size - 2);
+
+    feed.feed.relay(Signal.group(group, Records.signed(alice, ++ts)));
+    assertThat(takeCount()).as("one who types").isEqualTo(size - 1);
+
+    feed.nowMs += Signal.INTERVAL_MS;
+    others.forEach(member -> feed.feed.relay(Signal.group(group, Records.signed(member, ts))));
+    assertThat(takeCount()).as("all type at once").isEqualTo(EventFeed.SIGNAL_BURST * (size - 1));
+
+    take(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, ++ts)));
+    assertThat(takeCount()).as("an identity").isEqualTo(size);
+
+    take(Records.addressed(alice, group, ChatKind.GROUP, ++ts, others.get(0), others.get(1)));
+    assertThat(takeCount()).as("a key request to two members").isEqualTo(2);
+
+    take(add(alice, bob, Role.MEMBER, last));
+    assertThat(takeCount()).as("a join").isEqualTo(size);
+  }
+
+  /** The events and signals that all streams have got since the last call. */
+  private int takeCount() {
+    int count = 0;
+    for (LiveEvents told : feed.sent) {
+      count += told.deliveries().stream().mapToInt(one -> one.streams().size()).sum();
+    }
+    feed.sent.clear();
+    return count;
   }
 }

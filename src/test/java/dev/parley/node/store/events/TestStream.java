@@ -48,7 +48,7 @@ public final class TestStream {
 
   void take(LiveEvents told) {
     for (Delivery delivery : told.deliveries()) {
-      if (live && delivery.streams().contains(number)) {
+      if (live && delivery.event() != null && delivery.streams().contains(number)) {
         events.add(delivery.event());
         cursor = delivery.event().cursor();
       }
