@@ -95,6 +95,7 @@ public final class ChatClient {
   private final DevicesClient devices;
   private final LinkCleaner cleaner;
   private final KnownNodes nodes;
+  private final ReadReceipts receipts = new ReadReceipts();
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
   /** The streams that the program still has. */
@@ -739,11 +740,15 @@ public final class ChatClient {
    * Then it closes the client's connections, and ends its streams.
    */
   public Future<Void> close() {
-    Future<?> settled = client.settleKeys();
+    Future<?> settled = Future.join(client.settleKeys(), receipts.flush());
     return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
         .transform(done -> nodes.saveWrites())
         .transform(saved -> procedures.start(storage::release))
         .transform(released -> client.plain().close());
+  }
+
+  ReadReceipts receipts() {
+    return receipts;
   }
 
   ChatStorage storage() {

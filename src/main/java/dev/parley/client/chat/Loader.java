@@ -368,7 +368,8 @@ final class Loader {
         Math.max(before, received <= before && chat.unread > 0 ? chat.newest() : received);
     chat.unread = 0;
     if (marksRead && model.chats.settings().readReceipts() && chat.readUpTo > before) {
-      model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> model.rows.update(chat));
+      long position = chat.readUpTo;
+      client.receipts().send(chat.recipient, () -> sendReceipt(chat, position));
     } else if (marksRead && chat.entries.stream().anyMatch(ChatMessage::isLate)) {
       model.use(
           client
@@ -378,6 +379,12 @@ final class Loader {
               .run(() -> client.storage().history().markSeen(chat.recipient.chat(model.self))),
           seen -> model.rows.update(chat));
     }
+  }
+
+  private Future<?> sendReceipt(Chat chat, long position) {
+    Future<?> sent = client.markRead(chat.recipient, position);
+    model.use(sent, receipt -> model.rows.update(chat));
+    return sent;
   }
 
   /** Asks for a name that may have changed. */
