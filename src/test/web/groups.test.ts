@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
+import { RECEIPT_PAUSE_MS } from 'engine/sync/chats';
 import { Api } from 'engine/sync/node/api';
 import { keySigner } from 'engine/protocol/signing';
 import type { Chat, Parley } from 'model';
@@ -10,15 +11,17 @@ import {
   addressOf,
   closeAll,
   dialog,
+  environmentOf,
   localNode,
   openGroup,
   person,
   restored,
+  say,
   texts,
   signingKeyOf,
   withImportedKey,
 } from './people';
-import { until } from './wait.mjs';
+import { idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -104,6 +107,52 @@ test('a message counts as read only by those for whom it was encrypted, on all d
     await until(() => readers().at(-1)?.length === 2, 'that both have read the last message');
     assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]);
   }
+});
+
+test('the author of an earlier message learns that it was read, and its details name all readers', async () => {
+  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben), addressOf(cem)]);
+  await say(await openGroup(ada, id), 'first');
+  const [atBen, atCem] = [await openGroup(ben, id), await openGroup(cem, id)];
+  await say(atBen, 'second');
+  await until(() => texts(atCem).includes('second') && texts(atBen).includes('first'), 'both messages');
+  await cem.people.accept(id);
+  await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'read', 'the receipt for Ben');
+
+  const atAda = await openGroup(ada, id);
+  const readers = () => {
+    const { delivery } = atAda.messages.value[texts(atAda).indexOf('first')]!;
+    return delivery?.state === 'read' ? delivery.by.length : 0;
+  };
+  await until(() => readers() > 0, 'that Ada sees two ticks');
+  await ben.people.accept(id);
+  await until(async () => (await atAda.askReaders(), readers() === 2), 'both readers');
+});
+
+test('a receipt is sent once, and those that follow at once become one', async t => {
+  let receipts = 0;
+  const proxy = await startProxy(localNode, ({ url }) => ((receipts += Number(url!.endsWith('/read'))), false));
+  t.after(() => proxy.close());
+  const [ada, ben] = [await person('Ada'), await person('Ben', proxy.url)];
+  const atAda = await dialog(ada, ben);
+  await say(atAda, 'one', 'two', 'three');
+  const atBen = await dialog(ben, ada);
+  await until(() => texts(atBen).includes('three'), 'the messages');
+  const pauses: (() => void)[] = [];
+  const clock = environmentOf(ben);
+  const { after: later } = clock;
+  clock.after = (ms, run) => (ms === RECEIPT_PAUSE_MS ? (pauses.push(run), () => undefined) : later(ms, run));
+  const isRead = (index: number) => atAda.messages.value.at(index)!.delivery?.state === 'read';
+
+  for (let i = 0; i < 3; i++) atBen.markRead(atBen.messages.value.at(-3)!.id);
+  await until(() => isRead(-3), 'the first receipt');
+  for (const index of [-2, -1]) atBen.markRead(atBen.messages.value.at(index)!.id);
+  await idle(ben);
+  assert.equal(receipts, 1);
+  pauses.forEach(end => end());
+  await until(() => isRead(-1), 'the last receipt');
+  await idle(ben);
+  assert.equal(receipts, 2);
 });
 
 test('a new device shows the last message of a group in the list, also if its key comes later', async () => {

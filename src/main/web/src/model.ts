@@ -516,6 +516,8 @@ export interface Chat {
   markSeen(messages: readonly MessageId[]): void;
   /** Asks whether a second node has a sent message of the user. If so, its `delivery` says it. Never fails. */
   checkCopies(message: MessageId): Promise<Copies>;
+  /** Asks who in a group has read how far. Before that, the readers in a `delivery` are only some. Never fails. */
+  askReaders(): Promise<void>;
 }
 
 /** A message is `missing` if the node does not have it: it has expired, or was lost with the node that took it. */

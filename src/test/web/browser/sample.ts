@@ -354,6 +354,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       markSeen: ids => ids.some(one => unseen.value.includes(one)) && (unseen.value = []),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       checkCopies: async message => (called('checkCopies', message), 'unknown'),
+      askReaders: async () => undefined,
       found: foundHere,
       search: (words, filter = {}) => void (foundHere.value = findMessages([scenes.get(id)!], words, filter)),
     };

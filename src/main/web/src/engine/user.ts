@@ -123,7 +123,7 @@ export class User {
     const people = (this.people = new People(session, address => this.contacts.has(address)));
     const groups = (this.groups = new Groups(session, id => this.chats.group(id)));
     const messages = (this.messages = new Messages(session));
-    const chats = (this.chats = new Chats(session, groups, messages));
+    const chats = (this.chats = new Chats(session, groups, messages, end));
     const network = (this.network = new NetworkState(session));
     const roster = (this.roster = new Roster(session, network, people, groups, chats));
     this.successors = new Successors(session);

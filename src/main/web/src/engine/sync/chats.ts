@@ -1,5 +1,6 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId, Time } from '../../model';
+import { sleep } from '../base/environment';
 import {
   entryOf,
   type GroupState,
@@ -24,8 +25,15 @@ import { ApiError } from './node/api';
 import { isRetryable } from './node/problems';
 import { isFormerDialog, type Session } from './session';
 
-/** The maximum number of read positions kept for a group. */
+/** The maximum number of read positions kept for a group: the highest ones. Also those that one request asks for. */
 const MAX_READINGS = 256;
+/** The least time between two read receipts for a chat. */
+export const RECEIPT_PAUSE_MS = 3_000;
+
+interface MembersPage {
+  readonly members: readonly { readonly address: Address; readonly read?: WireReading }[];
+  readonly next: Address | null;
+}
 
 export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>, now: Time): Chat => ({
   id,
@@ -40,7 +48,7 @@ export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>, now: Tim
   draft: '',
 });
 
-export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
+export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>, max = MAX_READINGS): Chat {
   const news = [...readings].filter(
     ([reader, { position, ts }]) =>
       isAddress(reader) &&
@@ -49,11 +57,12 @@ export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireRead
       compareHlc(chat.reads[reader]?.position ?? '0', position) < 0,
   );
   if (news.length === 0) return chat;
-  const reads = {
+  const reads = Object.entries({
     ...chat.reads,
     ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])),
-  };
-  return { ...chat, reads: Object.fromEntries(Object.entries(reads).slice(-MAX_READINGS)) };
+  });
+  if (reads.length > max) reads.sort(([, a], [, b]) => compareHlc(b.position, a.position));
+  return { ...chat, reads: Object.fromEntries(reads.slice(0, max)) };
 }
 
 /** Whether the members of a chat are contacts of the user. */
@@ -132,10 +141,15 @@ function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Addres
 }
 
 export class Chats {
+  private sendingReceipts: Promise<unknown> = Promise.resolve();
+  /** The chats that have had a read receipt a moment ago. */
+  private readonly paused = new Set<ChatId>();
+
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
     private readonly messages: Messages,
+    private readonly end: AbortSignal,
   ) {}
 
   private get table() {
@@ -226,15 +240,23 @@ export class Chats {
     await this.table.change(id, old => old && withReadings(old, readings));
   }
 
-  /** Asks how far the members of a group have read. */
-  async askReads(id: ChatId): Promise<void> {
-    const { members } = await this.session.api.get<{ members: { address: Address; read?: WireReading }[] }>(
-      `/groups/${id}/members?limit=${MAX_READINGS}`,
-    );
-    const readings = members.flatMap(({ address, read }): [Address, WireReading][] =>
-      read && address !== this.session.self ? [[address, read]] : [],
-    );
-    await this.readBy(id, new Map(readings));
+  /**
+   * Asks how far the members of a group have read, page by page. Events tell only of those who have read up to a
+   * message of the user, and no further.
+   */
+  async askReads(id: ChatId, isEnough = (): boolean => false): Promise<ReadonlyMap<Address, WireReading>> {
+    const { api, self, store } = this.session;
+    const readings = new Map<Address, WireReading>();
+    // A node cannot make this go on for ever: each member has an op.
+    const pages = Math.ceil((store.tables.group.at(id).peek()?.ops.length ?? 1) / MAX_READINGS);
+    for (let page = 0, after = ''; page < pages && !isEnough(); page++) {
+      const { members, next } = await api.get<MembersPage>(`/groups/${id}/members?limit=${MAX_READINGS}${after}`);
+      for (const { address, read } of members) if (read && address !== self) readings.set(address, read);
+      await this.readBy(id, readings);
+      if (!isAddress(next)) break;
+      after = `&after=${next}`;
+    }
+    return readings;
   }
 
   /** Advances the user's read position; `untold` if this device still has to send it to the node. */
@@ -251,11 +273,17 @@ export class Chats {
     return this.session.store.tables.settings.at('settings').peek()?.tellReads ?? true;
   }
 
-  /** Sends the pending read positions of accepted conversations to the node. */
-  async sendReadReceipts(): Promise<void> {
+  /** Sends the pending read positions of accepted conversations to the node, one run at a time. */
+  sendReadReceipts(): Promise<void> {
+    const run = this.sendingReceipts.then(() => this.sendDueReceipts());
+    this.sendingReceipts = Promise.allSettled([run]);
+    return run;
+  }
+
+  private async sendDueReceipts(): Promise<void> {
     for (const id of this.table.ids.peek()) {
       const chat = this.table.at(id).peek();
-      if (!chat?.untold || !chat.accepted || isFormerDialog(chat, this.session)) continue;
+      if (!chat?.untold || !chat.accepted || this.paused.has(id) || isFormerDialog(chat, this.session)) continue;
       if (!chat.peer && (!chat.role || chat.joinLost)) continue;
       const { position } = chat;
       const path = `${pathOf(chat)}/messages/read`;
@@ -265,6 +293,14 @@ export class Chats {
         .write(write)
         .catch(e => (e instanceof ApiError && !isRetryable(e) ? undefined : Promise.reject(e)));
       await this.table.change(id, old => old && { ...old, untold: old.position !== position });
+      this.session.loop(this.pauseReceipts(id));
     }
+  }
+
+  private async pauseReceipts(id: ChatId): Promise<void> {
+    this.paused.add(id);
+    await sleep(this.session.env, RECEIPT_PAUSE_MS, this.end);
+    this.paused.delete(id);
+    if (!this.end.aborted && this.table.at(id).peek()?.untold) this.session.background(this.sendReadReceipts());
   }
 }

@@ -30,6 +30,7 @@ import { NO_REACTIONS } from '../protocol/conversation/reactions';
 import { orderAfter, orderOf } from '../protocol/cursors';
 import { attachmentOf } from '../protocol/files/item';
 import { compareHlc, laterHlc, timeOf } from '../protocol/records';
+import type { WireReading } from '../protocol/wire';
 import { backInList, isHeld, isShown, isVisible, unreadAfter, unreadOf } from '../store/chat-state';
 import { missingPeriods } from '../store/coverage';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
@@ -39,8 +40,8 @@ import { idOf } from '../store/messages/stored';
 import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
 import type { Written } from '../store/store';
-import type { Chats } from '../sync/chats';
 import type { Audiences } from '../sync/e2ee/audiences';
+import { type Chats, withReadings } from '../sync/chats';
 import type { History } from '../sync/history';
 import { withShown } from '../sync/history-state';
 import { changesOf, discard } from '../sync/outbox';
@@ -107,6 +108,12 @@ export class ChatView implements Chat {
   private isDraftQueued = false;
   /** The messages that a second node has confirmed since the chat was opened. */
   private readonly replicated = signal<ReadonlySet<MessageId>>(new Set());
+
+  /** The read positions of all members, once the user has asked for them. A large group stores only some. */
+  private readonly readings = signal<ReadonlyMap<Address, WireReading>>(new Map());
+  private readonly withAllReadings = computed(() =>
+    withReadings(this.chats.get(this.id)!, this.readings.value, Infinity),
+  );
 
   get isTooLarge(): boolean {
     return this.parts.group?.isTooLarge.value ?? false;
@@ -319,7 +326,7 @@ export class ChatView implements Chat {
     if (isUndelivered(this.chats.get(this.id)!, message)) return { state: 'lost' };
     const nodes = Math.max(nodesWith(message.hlc, status.value), this.replicated.value.has(message.id) ? 2 : 1);
     const { group } = this.parts.messages.facts(this.id);
-    const read = readingOf(this.chats.get(this.id)!, message, group, people, expiryMs(this.parts.session.store));
+    const read = readingOf(this.withAllReadings.value, message, group, people, expiryMs(this.parts.session.store));
     return read ? { ...read, nodes } : storedOn(nodes);
   }
 
@@ -565,6 +572,11 @@ export class ChatView implements Chat {
     this.parts.session.background(
       this.chats.change(this.id, old => old && { ...old, late: old.late?.filter(({ id }) => !ids.includes(id)) }),
     );
+  }
+
+  async askReaders(): Promise<void> {
+    const { session, chats, group } = this.parts;
+    if (group) this.readings.value = await chats.askReads(this.id).catch(tolerate(session.env, this.readings.peek()));
   }
 
   async checkCopies(id: MessageId): Promise<Copies> {

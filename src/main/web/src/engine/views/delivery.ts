@@ -1,11 +1,17 @@
 /** How far a message of the user has come. */
-import type { Address, Delivery } from '../../model';
+import { computed, effect } from '@preact/signals';
+import type { Address, Chat as ShownChat, ChatId, Delivery } from '../../model';
 import { type GroupState, roleOf } from '../protocol/group';
 import { compareHlc, timeOf } from '../protocol/records';
 import type { Chat, Message, Outgoing, Preview, Reading } from '../store/documents';
 import { bytesToSend } from '../store/messages/outgoing';
 import type { Status } from '../store/status';
+import type { Chats } from '../sync/chats';
 import type { People } from '../sync/people';
+import type { Session } from '../sync/session';
+
+/** How long the members get to read a new message. */
+const READING_MS = 5_000;
 
 /**
  * The state of a message in the outbox.
@@ -43,6 +49,25 @@ export function readingOf(
   // The time of a position says only when the message at that position was read.
   const isTimeKnown = reads.every(([, { position }]) => position === hlc);
   return { state: 'read', by, ...(isTimeKnown && { time: Math.max(...reads.map(([, read]) => read.time)) }) };
+}
+
+/**
+ * Asks who has read in an open group, while the user's last message there is not shown as read: at once, and after
+ * each answer, whose author gets the receipts from then on. Returns how to stop.
+ */
+export function watchReads({ env, background }: Session, chats: Chats, id: ChatId, view: ShownChat): () => void {
+  const isUnread = computed(() => {
+    const { state } = view.messages.value.findLast(({ delivery }) => delivery)?.delivery ?? {};
+    return state === 'sent' || state === 'on_nodes';
+  });
+  const answer = computed(() => {
+    const last = view.messages.value.findLast(({ content }) => content.type === 'text');
+    return isUnread.value && !last?.own ? last?.id : undefined;
+  });
+  const ask = (): void => background(chats.askReads(id, () => !isUnread.peek()));
+  ask();
+  const atOpening = answer.peek();
+  return effect(() => (answer.value && answer.value !== atOpening ? env.after(READING_MS, ask) : undefined));
 }
 
 /** The number of nodes that are known to have a sent message. */

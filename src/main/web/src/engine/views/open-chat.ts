@@ -10,6 +10,7 @@ import type { Chat } from '../store/documents';
 import type { Status } from '../store/status';
 import { watchPeople } from '../sync/watchers';
 import { ChatView, type Parts } from './chat';
+import { watchReads } from './delivery';
 import { GroupView } from './group';
 import { Search, type SearchParts } from './search';
 
@@ -24,6 +25,7 @@ interface OpenChatParts extends SearchParts, Omit<MessageParts, 'contents'> {
 export class OpenChat {
   readonly view: Signal<ChatView | undefined> = signal(undefined);
   private stopWatchingPeople = (): void => undefined;
+  private stopWatchingReads = (): void => undefined;
 
   constructor(private readonly parts: OpenChatParts) {}
 
@@ -38,17 +40,19 @@ export class OpenChat {
     const view = isContinued
       ? (await import('./continued-chat')).continuedChat(session, successors, id, one => this.partsOf(one))
       : new ChatView(id, this.partsOf(id, group));
+    this.stopWatchingReads();
     this.view.peek()?.close();
     this.view.value = view;
     this.stopWatchingPeople();
     this.stopWatchingPeople = watchPeople(session, status, people, () => group?.named.value ?? [chat.peer!]);
     await view.start();
     if (!chat.accepted && isAccepted(id)) await this.accept(chat);
-    if (group) session.background(chats.askReads(id));
+    if (group && this.view.peek() === view) this.stopWatchingReads = watchReads(session, chats, id, view);
   }
 
   close(): void {
     this.stopWatchingPeople();
+    this.stopWatchingReads();
     this.view.peek()?.close();
     this.view.value = undefined;
   }

@@ -80,7 +80,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
     {
       icon: 'info',
       label: t('message.info'),
-      value: delivery && describeDelivery(delivery, chat.conversation.value.kind !== 'dialog'),
+      value: delivery && describeDelivery(delivery),
       key: shortcut('I'),
       select: () => present(close => <MessageInfo chat={chat} message={message} onClose={close} />),
     },

@@ -27,6 +27,7 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
   const isSent = delivery !== undefined && serversWith(delivery) > 0;
   const [copies, setCopies] = useState<Copies>('unknown');
   useEffect(() => void (isSent && chat.checkCopies(message.id).then(setCopies)), [chat, message.id, isSent]);
+  useEffect(() => void (isSent && chat.askReaders()), [chat, isSent]);
   return (
     <Sheet title={t('info')} onClose={onClose}>
       <Card>
@@ -39,7 +40,7 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
         <Row icon={encrypted ? 'lock' : 'unlock'} label={t(encrypted ? 'encrypted' : 'message.plain')} />
       </Card>
       {inGroup && delivery?.state === 'read' && (
-        <Card label={describeDelivery(delivery, true)}>
+        <Card label={t('delivery.readBy', { count: delivery.by.length })}>
           {delivery.by.map(person => (
             <PersonRow key={person.address} person={person} />
           ))}
@@ -68,7 +69,7 @@ function DeliveryRows({ delivery, isMissing }: { delivery: Delivery; isMissing: 
     <>
       <Row
         icon={DELIVERY_ICONS[delivery.state]}
-        label={describeDelivery(delivery, false)}
+        label={describeDelivery(delivery)}
         detail={problem ? describeProblem(problem) : readAt && exact(readAt)}
       />
       {servers > 0 && <Row icon="disk" label={isMissing ? t('info.missing') : t('info.stored', { count: servers })} />}

@@ -55,7 +55,7 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
       )}
       {written && message.edited !== undefined && `${t('message.edited')} `}
       {clock(message.time)}
-      {written && delivery && delivery.state !== 'failed' && <Ticks delivery={delivery} inGroup={inGroup} />}
+      {written && delivery && delivery.state !== 'failed' && <Ticks delivery={delivery} />}
     </span>
   );
   return (

@@ -34,7 +34,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
           <TitleOf chat={chat} />
           {chat.muted && <Icon name="mute" inline label={t('mute.muted')} />}
           <span class={`chat-row-time ${delivery?.state ?? ''}`}>
-            {delivery && <Ticks delivery={delivery} inGroup={!chat.peer} />}
+            {delivery && <Ticks delivery={delivery} />}
             {brief(chat.time)}
           </span>
         </span>

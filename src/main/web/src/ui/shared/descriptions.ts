@@ -92,15 +92,13 @@ export function describeDeleted(admin: Person | undefined, me: Address | undefin
   return admin.address === me ? t('message.deletedByYou') : t('message.deletedBy', { name: nameOf(admin) });
 }
 
-export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
+export function describeDelivery(delivery: Delivery): string {
   switch (delivery.state) {
     case 'waiting':
       if (delivery.reader) return t('delivery.waiting');
       return t(delivery.offline ? 'delivery.offline' : 'delivery.sending');
     case 'on_nodes':
       return t('delivery.sent');
-    case 'read':
-      return inGroup ? t('delivery.readBy', { count: delivery.by.length }) : t('delivery.read');
     case 'failed':
       return t(delivery.change ? `notSent.${delivery.change}` : 'delivery.failed');
     default:

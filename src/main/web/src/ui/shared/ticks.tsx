@@ -14,6 +14,6 @@ export const DELIVERY_ICONS: Record<Delivery['state'], IconName> = {
 };
 
 /** How far the user's own message has come: a clock, one tick or two ticks. It has the colour of the text around it. */
-export function Ticks({ delivery, inGroup }: { delivery: Delivery; inGroup: boolean }): JSX.Element {
-  return <Icon name={DELIVERY_ICONS[delivery.state]} label={describeDelivery(delivery, inGroup)} inline />;
+export function Ticks({ delivery }: { delivery: Delivery }): JSX.Element {
+  return <Icon name={DELIVERY_ICONS[delivery.state]} label={describeDelivery(delivery)} inline />;
 }
