@@ -1,5 +1,6 @@
 package dev.parley.libp2p;
 
+import dev.parley.base.async.Alarm;
 import java.util.Random;
 import java.util.concurrent.Executor;
 
@@ -22,6 +23,11 @@ public interface Loop extends Executor {
   /** Runs a task again and again, the first time after one period. */
   default Timer every(long periodMillis, Runnable task) {
     return new PeriodicTask(this, periodMillis, task);
+  }
+
+  /** A task that runs only when it was asked for. Use it on the loop. */
+  default Alarm alarm(Runnable task) {
+    return new Alarm((delayMillis, ring) -> schedule(delayMillis, ring)::cancel, task);
   }
 
   /** Monotonic milliseconds from an arbitrary start. */

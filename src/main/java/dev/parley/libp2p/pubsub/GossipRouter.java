@@ -113,6 +113,7 @@ final class GossipRouter {
     boolean direct = options.direct().contains(id);
     Peer peer = new Peer(++lastNumber, id, outbound, direct, link, stats, outbox);
     peers.put(id, peer);
+    heartbeat.wake();
     return peer;
   }
 

@@ -1,20 +1,25 @@
 package dev.parley.libp2p.pubsub;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.libp2p.Loop;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The periodic maintenance of a router, once a second. */
+/** The periodic maintenance of a router, once a second while it has peers or messages. */
 final class Heartbeat {
 
   /** The specification's period for reconnecting direct peers. */
   private static final long DIRECT_MILLIS = 300_000;
 
+  /** Without peers and messages there is only something to forget, once in so many beats. */
+  private static final int IDLE_BEATS = 30;
+
   private final GossipRouter router;
   private final Loop loop;
   private final GossipOptions options;
-  private Loop.Timer timer;
+  private final Alarm alarm;
+  private boolean isIdle;
   private long directDue;
 
   Heartbeat(GossipRouter router, Loop loop, GossipOptions options) {
@@ -22,15 +27,24 @@ final class Heartbeat {
     this.loop = loop;
     this.options = options;
     this.directDue = loop.now();
-    this.timer = loop.schedule(options.timing().firstHeartbeat(), this::begin);
+    this.alarm = loop.alarm(this::ring);
+    alarm.within(options.timing().firstHeartbeat());
   }
 
   void stop() {
-    timer.cancel();
+    alarm.close();
   }
 
-  private void begin() {
-    timer = loop.every(options.timing().heartbeat(), this::beat);
+  /** Call it when a peer has come. */
+  void wake() {
+    if (isIdle) {
+      alarm.within(options.timing().heartbeat());
+    }
+  }
+
+  private void ring() {
+    isIdle = router.peers().isEmpty() && router.cache().size() == 0;
+    alarm.within(options.timing().heartbeat() * (isIdle ? IDLE_BEATS : 1));
     beat();
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.node.files;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.protocol.FileRef;
 import io.vertx.core.Future;
@@ -22,6 +23,7 @@ final class CollectorSchedule {
   private static final Logger LOG = LoggerFactory.getLogger(CollectorSchedule.class);
 
   private static final long TICK_MS = 1_000;
+  private static final long IDLE_TICK_MS = 5_000;
   private static final long PERIOD_MS = TimeUnit.HOURS.toMillis(6);
 
   /** If more changed files wait, all files are checked. */
@@ -47,6 +49,7 @@ final class CollectorSchedule {
   private long beganNanos;
   private long restedNanos = System.nanoTime();
   private long undoVersion;
+  private Alarm ticks;
 
   CollectorSchedule(Collector collector, Liveness liveness, WorkerExecutor worker) {
     this.collector = collector;
@@ -55,7 +58,7 @@ final class CollectorSchedule {
   }
 
   void start(Vertx vertx) {
-    vertx.setPeriodic(TICK_MS, timer -> tick());
+    ticks = Alarm.of(vertx, this::tick);
     vertx.setPeriodic(PERIOD_MS, timer -> countIsDue = true);
     tick();
   }
@@ -71,6 +74,7 @@ final class CollectorSchedule {
     } else {
       changed.addAll(event.refs());
     }
+    ticks.within(TICK_MS);
     next();
   }
 
@@ -78,6 +82,7 @@ final class CollectorSchedule {
     long version = liveness.undoVersion();
     sweepIsDue |= collector.takePostponed() || version != undoVersion || countIsDue;
     undoVersion = version;
+    ticks.within(sweepIsDue ? TICK_MS : IDLE_TICK_MS);
     next();
   }
 

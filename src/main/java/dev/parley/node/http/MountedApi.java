@@ -106,7 +106,6 @@ final class MountedApi {
           turn -> {
             if (instances.remove(context.context(), this)) {
               streams.stop();
-              pipeline.stop();
               stopped.complete();
             }
           });

@@ -6,7 +6,7 @@ const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 30_000;
 /** For a user whom the node does not let in. That ends only when an admin adds the user. */
 const LONGEST_REFUSED_PAUSE_MS = 300_000;
-/** The idle timeout. The node sends something every 15 seconds. */
+/** The idle timeout. The node sends something every 30 seconds. */
 const SILENCE_MS = 40_000;
 
 /** Runs one connection until it ends; calls `heard` whenever data arrives from the node. */

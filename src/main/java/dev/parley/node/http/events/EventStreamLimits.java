@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param perUser open streams of one user, 32; above it 429
  * @param perIp open streams of one IPv4 address or IPv6 /64, 750; above it 429
- * @param heartbeat the longest silence of a stream, 15 s
+ * @param heartbeat the longest silence of a stream, 30 s
  * @param stall time after which a client that reads nothing is disconnected, 30 s
  */
 public record EventStreamLimits(int perUser, int perIp, Duration heartbeat, Duration stall) {
@@ -23,7 +23,7 @@ public record EventStreamLimits(int perUser, int perIp, Duration heartbeat, Dura
   }
 
   public static EventStreamLimits defaults() {
-    return new EventStreamLimits(32, 750, Duration.ofSeconds(15), Duration.ofSeconds(30));
+    return new EventStreamLimits(32, 750, Duration.ofSeconds(30), Duration.ofSeconds(30));
   }
 
   public EventStreamLimits withCounts(int perUser, int perIp) {

@@ -1,5 +1,6 @@
 package dev.parley.node.http.events;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.bus.events.EventQuery;
@@ -34,7 +35,10 @@ public final class EventStreams {
   private static final int HEARTBEAT_TICKS = 15;
 
   /** Heartbeats are spread over this many ticks. */
-  private static final int SPREAD_TICKS = 4;
+  private static final int SPREAD_TICKS = 3;
+
+  /** The ticks between two {@code node} events that tell only the progress of replication. */
+  private static final int STATUS_TICKS = 8;
 
   private final Vertx vertx;
   private final Context context;
@@ -52,6 +56,8 @@ public final class EventStreams {
 
   private final Map<Long, ServerSentEvents> open = new HashMap<>();
   private final FanOut fanOut;
+  private final Alarm ticks;
+  private final Alarm checks;
 
   /** Streams that wait for a page. */
   private final Deque<ServerSentEvents> waiting = new ArrayDeque<>();
@@ -74,8 +80,7 @@ public final class EventStreams {
   /** The number that {@link #received} must have reached at the next check. */
   private long expected;
 
-  private long tickTimer;
-  private long checkTimer;
+  private boolean hadEvents;
   private boolean stopped;
 
   /**
@@ -99,6 +104,8 @@ public final class EventStreams {
     this.node = node;
     this.visits = visits;
     this.fanOut = new FanOut(vertx, open);
+    this.ticks = Alarm.of(vertx, this::tick);
+    this.checks = Alarm.of(vertx, this::check);
     this.maxUnsent = memoryBytes / 4;
     this.tickMs = Math.max(1, limits.heartbeat().toMillis() / HEARTBEAT_TICKS);
     this.endTimeoutMs = Math.max(1, limits.stall().toMillis() / 30);
@@ -107,10 +114,6 @@ public final class EventStreams {
 
   /** Starts to listen to the feed. */
   public Future<Void> start() {
-    tickTimer = vertx.setPeriodic(tickMs, timer -> tick());
-    checkTimer =
-        vertx.setPeriodic(
-            Math.min(EventQuery.CHECK_MS, HEARTBEAT_TICKS * tickMs), timer -> check());
     return feed.listen(this::live);
   }
 
@@ -118,8 +121,8 @@ public final class EventStreams {
   public void stop() {
     stopped = true;
     all().forEach(stream -> stream.end(End.STOPPING));
-    vertx.cancelTimer(tickTimer);
-    vertx.cancelTimer(checkTimer);
+    ticks.close();
+    checks.close();
     feed.stopListening();
   }
 
@@ -197,6 +200,14 @@ public final class EventStreams {
   private void add(ServerSentEvents stream) {
     stream.number(++lastNumber);
     open.put(lastNumber, stream);
+    setAlarms();
+  }
+
+  private void setAlarms() {
+    if (!open.isEmpty()) {
+      ticks.within(tickMs);
+      checks.within(Math.min(EventQuery.CHECK_MS, HEARTBEAT_TICKS * tickMs));
+    }
   }
 
   private List<ServerSentEvents> all() {
@@ -267,6 +278,7 @@ public final class EventStreams {
       readAllAgain();
     }
     received = events.number();
+    hadEvents = true;
     for (long number : events.evicted()) {
       ServerSentEvents stream = open.get(number);
       if (stream != null) {
@@ -277,21 +289,25 @@ public final class EventStreams {
   }
 
   private void tick() {
+    setAlarms();
     waiting.addAll(failed);
     failed.clear();
     for (ServerSentEvents stream : all()) {
       int spread = (int) (stream.number() % SPREAD_TICKS);
-      stream.tell(status, HEARTBEAT_TICKS);
+      stream.tell(status, STATUS_TICKS);
       stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
     }
-    if (!open.isEmpty()) {
+    if (hadEvents || status != null && status.dependsOnPeers()) {
+      hadEvents = false;
       refreshStatus();
     }
     serve();
   }
 
   private void check() {
+    setAlarms();
     if (!open.isEmpty()) {
+      refreshStatus();
       feed.check().onSuccess(this::checked);
     }
   }

@@ -31,6 +31,11 @@ public record NodeStatus(
     return catchingUp != earlier.catchingUp || !Objects.equals(limits, earlier.limits);
   }
 
+  /** Whether it is likely to change even while no record arrives. */
+  boolean dependsOnPeers() {
+    return catchingUp || !replicated.isEmpty();
+  }
+
   JsonWriter toJson() {
     JsonWriter json = new JsonWriter(256).object();
     json.field("version", version).field("catching_up", catchingUp);

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** Measures how late the timers of an event loop run. Blocking code delays all its connections. */
 public final class LoopDelay {
 
-  private static final long PERIOD_MS = 1_000;
+  private static final long PERIOD_MS = 5_000;
 
   private volatile long delayNanos;
   private long dueNanos;

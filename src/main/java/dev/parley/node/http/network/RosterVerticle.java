@@ -1,5 +1,6 @@
 package dev.parley.node.http.network;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterSummary;
@@ -25,6 +26,11 @@ public final class RosterVerticle extends VerticleBase {
   /** A check also runs regularly: the last may have failed, or missed a stream that just began. */
   private static final long CHECK_MS = 1_000;
 
+  /** After so many checks without a removal or a failure, they become rare. */
+  private static final int QUICK_CHECKS = 30;
+
+  private static final long IDLE_CHECK_MS = 10_000;
+
   private static final int USERS_A_QUERY = 500;
 
   /** A request that was signed with a clock 30 seconds ahead is valid for so long. */
@@ -39,6 +45,8 @@ public final class RosterVerticle extends VerticleBase {
   private final Readiness readiness;
   private ReaderClient reader;
   private RosterWatch watch;
+  private Alarm ticks;
+  private int quickChecks;
   private boolean isChecking;
   private long checkedRemoval = -1;
   private List<Address> nodes = List.of();
@@ -64,10 +72,8 @@ public final class RosterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     reader = new ReaderClient(vertx, addresses, 10);
+    ticks = Alarm.of(vertx, this::tick);
     watch = new RosterWatch(vertx, addresses, this::changed);
-    vertx.setPeriodic(CHECK_MS, timer -> check());
-    vertx.setPeriodic(CHECK_MS, timer -> endReplayedStreams());
-    vertx.setPeriodic(CHECK_MS, timer -> guests.removeExpired());
     // In a cluster the store may start later. The entrance is closed until then.
     return Future.all(guests.listen(), watch.refresh().otherwiseEmpty());
   }
@@ -77,14 +83,29 @@ public final class RosterVerticle extends VerticleBase {
     return watch.close();
   }
 
+  private void checkOften() {
+    quickChecks = QUICK_CHECKS;
+    ticks.within(CHECK_MS);
+  }
+
+  private void tick() {
+    quickChecks = Math.max(0, quickChecks - 1);
+    ticks.within(quickChecks > 0 || endStreamsAtMs != Long.MAX_VALUE ? CHECK_MS : IDLE_CHECK_MS);
+    check();
+    endReplayedStreams();
+    guests.removeExpired();
+  }
+
   private void changed(RosterSummary roster) {
     members.update(roster);
     List<Address> before = nodes;
     nodes = members.roster().nodes().stream().map(RosterSummary.Node::address).toList();
     if (!nodes.containsAll(before)) {
       endStreamsAtMs = clock.millis() + REPLAY_MS;
+      checkOften();
     }
     if (members.roster().lastRemoval() != checkedRemoval) {
+      checkOften();
       check();
     }
   }
@@ -115,6 +136,7 @@ public final class RosterVerticle extends VerticleBase {
             .distinct()
             .toList();
     checkFrom(0, unknown)
+        .onFailure(failure -> checkOften())
         .onComplete(
             done -> {
               isChecking = false;

@@ -1,6 +1,7 @@
 package dev.parley.node.http.push;
 
 import dev.parley.base.TokenBuckets;
+import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.News;
 import dev.parley.node.bus.Query;
@@ -42,6 +43,7 @@ public final class PushVerticle extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(PushVerticle.class);
 
   private static final long TICK_MS = 500;
+  private static final long IDLE_TICK_MS = 5_000;
   private static final long SAVE_MS = 5_000;
   private static final int MAX_QUERIES = 8;
   private static final int WORKERS = 4;
@@ -65,6 +67,7 @@ public final class PushVerticle extends VerticleBase {
   private final InstantSource clock;
   private final Predicate<Address> isThere;
   private final PushMetrics metrics;
+  private final boolean isInPool;
   private final Map<Address, PendingNotification> pending = new HashMap<>();
   private final LimitedQueue<PendingNotification> decisions =
       new LimitedQueue<>(MAX_QUERIES, this::decide);
@@ -75,6 +78,7 @@ public final class PushVerticle extends VerticleBase {
   /** Users whose next push waits for their rate limit. */
   private final Set<Address> throttled = new HashSet<>();
 
+  private Alarm ticks;
   private WorkerExecutor worker;
   private ReaderClient reader;
   private PushFeed feed;
@@ -100,6 +104,7 @@ public final class PushVerticle extends VerticleBase {
     this.clock = clock;
     this.isThere = isThere;
     this.metrics = metrics;
+    this.isInPool = pool != Pool.NONE;
   }
 
   @Override
@@ -109,7 +114,8 @@ public final class PushVerticle extends VerticleBase {
     reader = new ReaderClient(vertx, addresses, MAX_QUERIES);
     sender = new PushSender(vertx, push, worker, metrics);
     feed = new PushFeed(new EventsClient(vertx, addresses), this::arrived);
-    vertx.setPeriodic(TICK_MS, timer -> tick());
+    ticks = Alarm.of(vertx, this::tick);
+    ticks.within(TICK_MS);
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
     vertx.setPeriodic(SAVE_MS, timer -> save());
     // A message that came between a new subscription and the next tick would get no push.
@@ -123,6 +129,8 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void tick() {
+    boolean hasWork = isInPool || !throttled.isEmpty() || !delayed.isEmpty();
+    ticks.within(hasWork ? TICK_MS : IDLE_TICK_MS);
     feed.follow(push.subscriptions().users());
     if (sharing.isComplete()) {
       sharing = shared.shareAll();
@@ -194,6 +202,7 @@ public final class PushVerticle extends VerticleBase {
       endOldestDelay();
     }
     delayed.add(new Delayed(user, news, monotonicMs() + push.options().delay().toMillis()));
+    ticks.within(TICK_MS);
   }
 
   /**
@@ -258,6 +267,7 @@ public final class PushVerticle extends VerticleBase {
     push.subscriptions().news(user).add(news);
     if (verdict == PushClaims.Verdict.SEND && !trySend(user)) {
       throttled.add(user);
+      ticks.within(TICK_MS);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.node.http.server;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.node.http.pool.Readiness;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
@@ -49,6 +50,7 @@ public final class RequestPipeline {
   private final MissingStoreLog missingStore = new MissingStoreLog();
   private final BodyReader bodies;
   private final MemoryBudget memory;
+  private final Alarm ticks;
   private final RateLimiter perIp;
   private final ClientIp clientIp;
   private final Siblings siblings;
@@ -59,8 +61,6 @@ public final class RequestPipeline {
 
   /** What clients may have sent of the long bodies that wait for memory on HTTP/2. */
   private long unreadBytes;
-
-  private boolean stopped;
 
   /**
    * @param limits the share of this event loop
@@ -92,23 +92,18 @@ public final class RequestPipeline {
     this.maxInFlight = limits.inFlight();
     this.memory =
         new MemoryBudget(limits.memoryBytes(), maxInFlight, System::nanoTime, metrics.memory());
-    vertx.setPeriodic(MEMORY_TICK_MS, this::tick);
+    this.ticks = Alarm.of(vertx, this::tick);
     this.perIp = perIp;
     this.clientIp = clientIp;
     this.siblings = siblings;
     this.clock = clock;
   }
 
-  /** Stops the timer, as soon as the last requests have ended. */
-  public void stop() {
-    stopped = true;
-  }
-
-  private void tick(long timer) {
-    memory.tick();
-    if (stopped && memory.used() == 0 && memory.waiting() == 0) {
-      context.owner().cancelTimer(timer);
+  private void tick() {
+    if (memory.used() > 0 || memory.waiting() > 0) {
+      ticks.within(MEMORY_TICK_MS);
     }
+    memory.tick();
   }
 
   /** The endpoints that are served here. */
@@ -309,6 +304,7 @@ public final class RequestPipeline {
       Address user,
       long bytes,
       Runnable next) {
+    ticks.within(MEMORY_TICK_MS);
     boolean body = endpoint.takesBody();
     MemoryBudget.Lease lease = memory.take(ip, user, bytes, body);
     if (lease != null) {

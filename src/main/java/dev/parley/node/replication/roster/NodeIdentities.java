@@ -47,6 +47,7 @@ final class NodeIdentities {
   private final Map<Address, Published> published = new LinkedHashMap<>();
   private int next;
   private boolean busy;
+  private boolean isOwnCurrent;
 
   NodeIdentities(JoinContext context, OwnAddresses own) {
     this.context = context;
@@ -55,6 +56,11 @@ final class NodeIdentities {
 
   Collection<Published> all() {
     return published.values();
+  }
+
+  /** Whether the last refresh had nothing to publish. */
+  boolean isOwnCurrent() {
+    return isOwnCurrent;
   }
 
   /** Reads the store again, and publishes this node's identity if the stored one is outdated. */
@@ -119,10 +125,10 @@ final class NodeIdentities {
     Bytes blob = new NodeIdentity(own.options().name(), url, addresses).encode();
     NodeId node = NodeId.of(context.host().peerId().bytes());
     long now = context.verifier().nowMs();
-    boolean current =
+    isOwnCurrent =
         stored != null && stored.blob().equals(blob) && stored.signed().origin().equals(node);
     // An older identity would not replace the stored one, so it waits for the clock.
-    if (current || stored != null && stored.signed().originTs() >= now) {
+    if (isOwnCurrent || stored != null && stored.signed().originTs() >= now) {
       return Future.succeededFuture();
     }
     SigningKey key = SigningKey.of(context.host().key().secret());

@@ -1,9 +1,9 @@
 package dev.parley.node.replication.roster;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.MessageBudget;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
@@ -31,6 +31,9 @@ public final class PrivatePeers implements Reception {
 
   private static final long TICK_MILLIS = 1_000;
 
+  /** A node that is alone has only to notice a change of its own addresses. */
+  private static final long IDLE_TICK_MILLIS = 10_000;
+
   /** A removed node dials this often, since its removal may turn void. */
   private static final long REMOVED_DIAL_MILLIS = 3_600_000;
 
@@ -49,7 +52,8 @@ public final class PrivatePeers implements Reception {
   private final NodeDialer dialer;
   private final PeerBytes bytes;
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
-  private Loop.Timer timer;
+  private final Alarm ticks;
+  private boolean isStarted;
   private boolean removed;
 
   /** When a removed node may next begin to dial, and until when it may dial now. */
@@ -62,6 +66,7 @@ public final class PrivatePeers implements Reception {
       Host host, RosterOptions options, RosterStore store, RecordVerifier verifier) {
     this.host = host;
     this.options = options;
+    ticks = host.loop().alarm(this::tick);
     List<PeerId> introducers = options.introducers().stream().map(Multiaddr::peer).toList();
     nodes = new RosterNodes(store, host.peerId(), introducers, this::changed);
     JoinContext context = new JoinContext(host, options.network(), nodes, store, verifier);
@@ -79,7 +84,8 @@ public final class PrivatePeers implements Reception {
 
   /** Reads the roster, and begins to publish this node's identity and to dial the others. */
   public Future<Void> start() {
-    timer = host.loop().every(TICK_MILLIS, this::tick);
+    isStarted = true;
+    ticks.within(TICK_MILLIS);
     options.url().onComplete(known -> host.loop().execute(identities::refresh));
     return nodes.refresh().onSuccess(read -> tick());
   }
@@ -115,6 +121,9 @@ public final class PrivatePeers implements Reception {
   }
 
   private void changed() {
+    if (isStarted) {
+      ticks.within(TICK_MILLIS);
+    }
     for (Connection connection : host.connections()) {
       if (!connection.isClosed() && !nodes.accepts(connection.remotePeer())) {
         LOG.info("the peer {} is no longer a node of the roster", connection.remotePeer());
@@ -143,6 +152,7 @@ public final class PrivatePeers implements Reception {
   }
 
   private void tick() {
+    ticks.within(isOnlyNode() && identities.isOwnCurrent() ? IDLE_TICK_MILLIS : TICK_MILLIS);
     if (removed && host.loop().now() >= nextWindow) {
       openWindow();
     }
@@ -213,9 +223,7 @@ public final class PrivatePeers implements Reception {
 
   /** Stops dialling. The host should be closed next. */
   public void close() {
-    if (timer != null) {
-      timer.cancel();
-    }
+    ticks.close();
     host.removeListener(dialer);
   }
 }

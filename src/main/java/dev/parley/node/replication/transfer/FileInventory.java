@@ -42,6 +42,7 @@ final class FileInventory {
   private final Loop loop;
   private final LocalFiles files;
   private final MissingFiles tracked;
+  private final Runnable wake;
   private final Runnable askForUntracked;
   private final Set<FileRef> changes = new LinkedHashSet<>();
   private Count untracked = new Count();
@@ -58,12 +59,15 @@ final class FileInventory {
   private boolean closed;
 
   /**
+   * @param wake called when a scan or a file may have become due earlier
    * @param askForUntracked asks all peers for all that {@link #page} returns
    */
-  FileInventory(Loop loop, LocalFiles files, MissingFiles tracked, Runnable askForUntracked) {
+  FileInventory(
+      Loop loop, LocalFiles files, MissingFiles tracked, Runnable wake, Runnable askForUntracked) {
     this.loop = loop;
     this.files = files;
     this.tracked = tracked;
+    this.wake = wake;
     this.askForUntracked = askForUntracked;
     nextScanAt = loop.now();
     lastScanAt = loop.now();
@@ -80,6 +84,7 @@ final class FileInventory {
 
   /** Looks at files that may have become live, or not live; at all files if the list is empty. */
   void changed(List<FileRef> refs) {
+    wake.run();
     if (refs.isEmpty() || changes.size() + refs.size() > MAX_CHANGES) {
       scanDue = true;
     } else {
@@ -100,6 +105,7 @@ final class FileInventory {
             checked -> {
               checking = false;
               scanDue |= checked.failed();
+              wake.run();
               loop.execute(this::checkNextChange);
             });
   }
@@ -126,6 +132,7 @@ final class FileInventory {
       askAfterScan = true;
     }
     tracked.put(file, missingBytes);
+    wake.run();
     return file;
   }
 
@@ -137,6 +144,12 @@ final class FileInventory {
   void progress(FileRef ref) {
     tracked.progress(ref);
     scanDue |= untracked.files > 0;
+    wake.run();
+  }
+
+  /** When {@link #tick} may start a scan. */
+  long nextScanAt() {
+    return scanDue ? nextScanAt : lastScanAt + MissingFiles.MAX_PAUSE_MILLIS;
   }
 
   /** Starts a scan of all files if one is due. */
@@ -202,6 +215,7 @@ final class FileInventory {
 
   private void endScan() {
     scanning = false;
+    wake.run();
     long pause = SCAN_PAUSE_FACTOR * (loop.now() - lastScanAt);
     nextScanAt = loop.now() + Math.max(MIN_SCAN_PAUSE_MILLIS, pause);
   }

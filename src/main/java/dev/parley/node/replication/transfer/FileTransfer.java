@@ -1,6 +1,7 @@
 package dev.parley.node.replication.transfer;
 
 import dev.parley.base.Sizes;
+import dev.parley.base.async.Alarm;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -39,7 +40,11 @@ public final class FileTransfer implements PeerListener {
   private final Downloads downloads;
   private final PeerRules rules;
   private final Map<PeerId, Source> sources = new LinkedHashMap<>();
-  private List<Loop.Timer> timers = List.of();
+  private final Alarm ticks;
+
+  /** Null unless it runs. */
+  private Loop.Timer diskChecks;
+
   private boolean checking;
   private boolean asksAll;
 
@@ -61,9 +66,11 @@ public final class FileTransfer implements PeerListener {
     this.files = files;
     this.isCatchingUp = isCatchingUp;
     server = new FileServer(host, files);
+    ticks = loop.alarm(this::tick);
     missing = new MissingFiles(loop, tracked);
     inventory =
-        new FileInventory(loop, files, missing, () -> sources.values().forEach(Source::askForAll));
+        new FileInventory(
+            loop, files, missing, this::wake, () -> sources.values().forEach(Source::askForAll));
     downloads = new Downloads(files, inventory);
     rules = new PeerRules(loop, limit);
     host.addListener(this);
@@ -76,9 +83,14 @@ public final class FileTransfer implements PeerListener {
 
   /** Begins to look for missing files. */
   public void start() {
-    timers =
-        List.of(
-            loop.every(TICK_MILLIS, this::tick), loop.every(DISK_CHECK_MILLIS, this::checkDisk));
+    diskChecks = loop.every(DISK_CHECK_MILLIS, this::checkDisk);
+    wake();
+  }
+
+  private void wake() {
+    if (diskChecks != null) {
+      ticks.within(TICK_MILLIS);
+    }
   }
 
   /** Looks at files that may have become live, or not live; at all files if the list is empty. */
@@ -97,10 +109,12 @@ public final class FileTransfer implements PeerListener {
   private void tick() {
     inventory.tick();
     askForNextDue();
+    long dueAt = Math.min(inventory.nextScanAt(), missing.nextDueAt());
+    ticks.within(Math.max(TICK_MILLIS, dueAt - loop.now()));
   }
 
   private void askForNextDue() {
-    MissingFiles.Due due = checking || timers.isEmpty() ? null : missing.nextDue();
+    MissingFiles.Due due = checking || diskChecks == null ? null : missing.nextDue();
     if (due == null) {
       return;
     }
@@ -187,8 +201,11 @@ public final class FileTransfer implements PeerListener {
 
   /** Stops answering and fetching. */
   public void close() {
-    timers.forEach(Loop.Timer::cancel);
-    timers = List.of();
+    ticks.close();
+    if (diskChecks != null) {
+      diskChecks.cancel();
+      diskChecks = null;
+    }
     host.removeListener(this);
     server.close();
     inventory.close();

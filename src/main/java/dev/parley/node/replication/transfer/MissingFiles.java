@@ -128,6 +128,11 @@ final class MissingFiles {
         .forEach(this::remove);
   }
 
+  /** When the next file is due; the maximum if there is none. */
+  long nextDueAt() {
+    return schedule.isEmpty() ? Long.MAX_VALUE : schedule.first().dueAt;
+  }
+
   /** Takes the next due file and schedules it again; null if none is due. */
   Due nextDue() {
     if (schedule.isEmpty() || schedule.first().dueAt > loop.now()) {

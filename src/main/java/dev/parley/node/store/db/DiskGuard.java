@@ -1,6 +1,7 @@
 package dev.parley.node.store.db;
 
 import dev.parley.base.DiskSpace;
+import dev.parley.base.async.Alarm;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,10 @@ public final class DiskGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
 
+  /** Between two checks while something is written, or cannot be. */
   private static final long CHECK_MS = 1_000;
+
+  private static final long IDLE_CHECK_MS = 5_000;
 
   /** The pause after a failed write, in which RocksDB may recover. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -27,6 +31,12 @@ public final class DiskGuard {
   private final Database database;
   private final StoreHealth health;
   private final Object lock;
+
+  /** Both are null before the start. */
+  private Alarm checks;
+
+  private Alarm syncs;
+  private long checkedAt = System.nanoTime();
   private boolean unsynced;
   private long failedAt;
 
@@ -49,10 +59,26 @@ public final class DiskGuard {
 
   /** Starts periodic checks on the caller's context. */
   public void start(Vertx vertx) {
-    check();
-    vertx.setPeriodic(CHECK_MS, timer -> check());
-    if (options.durability() == Durability.INTERVAL) {
-      vertx.setPeriodic(options.flushInterval().toMillis(), timer -> syncIfNeeded());
+    checks = Alarm.of(vertx, this::checkRegularly);
+    syncs = Alarm.of(vertx, this::syncIfNeeded);
+    checkRegularly();
+  }
+
+  private void checkRegularly() {
+    try {
+      check();
+    } finally {
+      checks.within(health.isWritable() ? IDLE_CHECK_MS : CHECK_MS);
+    }
+  }
+
+  /** Checks before a write, unless that was done a moment ago. */
+  void checkIfDue() {
+    if (System.nanoTime() - checkedAt >= TimeUnit.MILLISECONDS.toNanos(CHECK_MS)) {
+      check();
+    }
+    if (checks != null) {
+      checks.within(CHECK_MS);
     }
   }
 
@@ -82,6 +108,13 @@ public final class DiskGuard {
   /** Marks that something is written, so the next sync isn't skipped. */
   public void writing() {
     unsynced = true;
+    syncSoon();
+  }
+
+  private void syncSoon() {
+    if (syncs != null && options.durability() == Durability.INTERVAL) {
+      syncs.within(options.flushInterval().toMillis());
+    }
   }
 
   /** Syncs now if the durability setting is {@link Durability#ALWAYS}. */
@@ -94,6 +127,7 @@ public final class DiskGuard {
   void syncIfNeeded() {
     if (health.hasFailed()) {
       // After a failure, syncing fails until a later write has opened a new log.
+      syncSoon();
       return;
     }
     try {
@@ -101,6 +135,7 @@ public final class DiskGuard {
     } catch (RocksDBException e) {
       LOG.error("cannot sync the log: {}", e.getMessage());
       failed("the store cannot sync its log: " + e.getMessage());
+      syncSoon();
     }
   }
 
@@ -118,6 +153,7 @@ public final class DiskGuard {
 
   /** Checks whether the disk accepts writes. */
   public void check() {
+    checkedAt = System.nanoTime();
     health.setFilesPresent(Objects.equals(lock, identityOfLock()), database.directory());
     if (!health.hasFiles()) {
       return;

@@ -99,6 +99,7 @@ public final class WriteQueue<T> {
     List<Message<T>> taken = waiting;
     waiting = new ArrayList<>();
     waitingBytes = 0;
+    disk.checkIfDue();
     List<Message<T>> allowed = disk.mayWrite() ? taken : refuseAllButUrgent(taken);
     if (!allowed.isEmpty()) {
       commit.accept(allowed);

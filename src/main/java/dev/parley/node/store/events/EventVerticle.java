@@ -1,5 +1,6 @@
 package dev.parley.node.store.events;
 
+import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.events.EventQuery;
@@ -54,8 +55,14 @@ public final class EventVerticle extends VerticleBase {
     EventBus bus = vertx.eventBus();
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> forgetSilent());
     sample();
-    vertx.setPeriodic(RecentPositions.SAMPLE_MS, timer -> sample());
-    arrivals = bus.localConsumer(addresses.arrivals(), message -> advance());
+    Alarm samples = Alarm.of(vertx, this::sample);
+    arrivals =
+        bus.localConsumer(
+            addresses.arrivals(),
+            message -> {
+              samples.within(RecentPositions.SAMPLE_MS);
+              advance();
+            });
     queries = bus.<EventQuery>consumer(addresses.events()).handler(this::answer);
     return queries.completion();
   }
