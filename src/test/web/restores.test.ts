@@ -40,11 +40,6 @@ function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown
         Device,
         Device,
       ];
-      if (nodes === 2 && kind === 'Java') {
-        // The Java client asks for the other nodes once an hour, and at its join B may not have had a URL yet.
-        await world.clock.skip(61 * MINUTE);
-        await world.settle();
-      }
       const club = (await deeds.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
       await deeds.makeLink(ada, club);
       await endRound(world);

@@ -14,24 +14,23 @@ import java.util.concurrent.TimeUnit;
 /** An open stream of events from one node. It reads one chunk at a time, on demand. */
 final class EventConnection {
 
-  /** A node sends at least a comment every 15 seconds. */
-  private static final long MAX_SILENCE_SECONDS = 45;
-
-  /** With another node at hand, one missing comment is enough. */
-  private static final long SHORT_SILENCE_SECONDS = 20;
+  /** A node sends at least a comment every 30 seconds. */
+  private static final long MAX_SILENCE_SECONDS = 40;
 
   private final NettyContext context = NettyContext.of(Vertx.currentContext());
   private final HttpClientResponse response;
   private final SignedRequests requests;
+  private final boolean isResumed;
   private final LiveEventReader reader;
   private final SseParser parser = new SseParser();
   private Promise<Buffer> chunk = context.promise();
   private Throwable lost;
   private volatile String cursor;
 
-  private EventConnection(HttpClientResponse response, SignedRequests requests) {
+  private EventConnection(HttpClientResponse response, SignedRequests requests, boolean isResumed) {
     this.response = response;
     this.requests = requests;
+    this.isResumed = isResumed;
     this.reader = new LiveEventReader(requests.address());
     response.exceptionHandler(this::end);
     response.endHandler(end -> end(new IOException("the node has ended the stream")));
@@ -46,7 +45,7 @@ final class EventConnection {
   static Future<EventConnection> open(SignedRequests requests, URI node, String after) {
     return requests
         .open(node, after == null ? "/events" : "/events?after=" + after)
-        .map(response -> new EventConnection(response, requests));
+        .map(response -> new EventConnection(response, requests, after != null));
   }
 
   /** Returns the events that the next chunk completes, perhaps none. Fails at the end. */
@@ -58,9 +57,7 @@ final class EventConnection {
     response.fetch(1);
     return chunk
         .future()
-        .timeout(
-            requests.nodes().hasSeveral() ? SHORT_SILENCE_SECONDS : MAX_SILENCE_SECONDS,
-            TimeUnit.SECONDS)
+        .timeout(MAX_SILENCE_SECONDS, TimeUnit.SECONDS)
         .compose(bytes -> requests.compute(() -> parse(bytes)));
   }
 
@@ -76,6 +73,7 @@ final class EventConnection {
         requests.saw(change.op().key());
       }
     }
+    requests.nodes().saw(events, isResumed);
     cursor = LiveEventReader.isCursor(parser.lastId()) ? parser.lastId() : null;
     return events;
   }

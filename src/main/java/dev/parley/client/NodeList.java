@@ -1,7 +1,9 @@
 package dev.parley.client;
 
 import dev.parley.base.Internal;
+import dev.parley.crypto.Signatures;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -28,6 +30,7 @@ public final class NodeList {
   private volatile URI current;
   private volatile Future<?> loaded = Future.succeededFuture();
   private volatile Runnable onAnswer = () -> {};
+  private volatile Runnable onChange = () -> {};
 
   NodeList(List<URI> given) {
     this.given = given;
@@ -39,10 +42,12 @@ public final class NodeList {
    *
    * @param loaded completes when the stored nodes are in this list; it must not fail
    * @param onAnswer runs whenever a node has served the user
+   * @param onChange runs when an event stream says that the nodes may have changed
    */
-  public void keepUpToDate(Future<?> loaded, Runnable onAnswer) {
+  public void keepUpToDate(Future<?> loaded, Runnable onAnswer, Runnable onChange) {
     this.loaded = loaded;
     this.onAnswer = onAnswer;
+    this.onChange = onChange;
   }
 
   /** Replaces the learned nodes. Each must later show the peer id that it has here. */
@@ -98,6 +103,29 @@ public final class NodeList {
 
   Future<?> loaded() {
     return loaded;
+  }
+
+  /**
+   * Takes the events of a stream.
+   *
+   * @param isResumed whether the stream began at a cursor, so that it tells all changes
+   */
+  void saw(List<LiveEvent> events, boolean isResumed) {
+    if (events.stream().anyMatch(event -> mayChangeNodes(event, isResumed))) {
+      onChange.run();
+    }
+  }
+
+  private boolean mayChangeNodes(LiveEvent event, boolean isResumed) {
+    if (event instanceof LiveEvent.GroupChange it && it.isOfNetwork()) {
+      return it.op().role() == Role.NODE
+          || learned.values().stream()
+              .map(Signatures::addressOf)
+              .anyMatch(it.op().target()::equals);
+    } else if (event instanceof LiveEvent.NewIdentity it) {
+      return Signatures.nodeOf(it.identity()) != null;
+    }
+    return event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready && !isResumed;
   }
 
   void answered() {

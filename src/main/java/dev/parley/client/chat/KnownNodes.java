@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,9 @@ final class KnownNodes {
   private final String home;
   private final AtomicLong askedMs = new AtomicLong();
 
+  /** The calls of {@link #refresh} that no request has served yet. */
+  private final AtomicInteger wanted = new AtomicInteger();
+
   /** The tokens that the store has already. */
   private volatile String savedTokens = "";
 
@@ -49,11 +53,17 @@ final class KnownNodes {
     this.home = nodes.given().get(0).toString();
   }
 
-  /** Gives the client the stored nodes, and refreshes them hourly while the client is in use. */
+  /**
+   * Gives the client the stored nodes. They are refreshed hourly while the client is in use, and
+   * when its event stream tells of a change.
+   */
   static KnownNodes keep(ParleyClient client, DeviceStore store) {
     KnownNodes known = new KnownNodes(client, store);
     Future<?> loaded = client.compute(known::load).onFailure(KnownNodes::log).otherwiseEmpty();
-    known.nodes.keepUpToDate(loaded, () -> loaded.onSuccess(done -> known.refreshIfDue()));
+    known.nodes.keepUpToDate(
+        loaded,
+        () -> loaded.onSuccess(done -> known.refreshIfDue()),
+        () -> loaded.onSuccess(done -> known.refresh()));
     return known;
   }
 
@@ -92,16 +102,35 @@ final class KnownNodes {
   private void refreshIfDue() {
     long now = client.nowMs();
     long asked = askedMs.get();
-    if (Math.abs(now - asked) < REFRESH_MS || !askedMs.compareAndSet(asked, now)) {
-      return;
+    if (Math.abs(now - asked) >= REFRESH_MS && askedMs.compareAndSet(asked, now)) {
+      refresh();
     }
+  }
+
+  /** One request runs at a time, so that an old answer never replaces a newer one. */
+  private void refresh() {
+    if (wanted.getAndIncrement() == 0) {
+      ask();
+    }
+  }
+
+  private void ask() {
+    int served = wanted.get();
+    long now = client.nowMs();
+    askedMs.set(now);
     NetworkClient.of(client)
         .fallbacks()
         .onSuccess(nodes::learn)
         .compose(found -> client.compute(() -> store.update(old -> with(old, found, now))))
         // A newcomer is refused until the join, and would know no other node for an hour.
         .onFailure(failure -> askedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
-        .onFailure(KnownNodes::log);
+        .onFailure(KnownNodes::log)
+        .onComplete(
+            done -> {
+              if (wanted.addAndGet(-served) > 0) {
+                ask();
+              }
+            });
   }
 
   private Bytes with(Bytes stored, Map<URI, NodeId> found, long now) {
