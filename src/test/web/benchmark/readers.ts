@@ -1,4 +1,5 @@
 /** What a node sends for one text that all members of a group read. */
+import { setMaxListeners } from 'node:events';
 import { severalAtOnce } from 'engine/base/lists';
 import { readContent } from 'engine/protocol/records';
 import { readEvents } from 'engine/sync/node/events';
@@ -19,7 +20,9 @@ export async function measureReaders(
   post: () => Promise<unknown>,
 ): Promise<{ events: number; bytes: number }> {
   const end = new AbortController();
-  const streams: Promise<void>[] = [];
+  setMaxListeners(0, end.signal);
+  const streams: Promise<unknown>[] = [];
+  const failures: unknown[] = [];
   const texts = new Map<Writer, { author: string; hlc: string }>();
   let [events, bytes, heardAt] = [0, 0, 0];
 
@@ -31,13 +34,18 @@ export async function measureReaders(
         next.enqueue(chunk);
       },
     });
-    for await (const { type, data } of readEvents(body!.pipeThrough(counted), () => undefined)) {
+    const stream = body!.pipeThrough(counted, { signal: end.signal });
+    for await (const { type, data } of readEvents(stream, () => undefined)) {
+      // A heartbeat has no data.
+      if (!data) continue;
+      if (type === 'end') throw new Error(`the node has ended a stream: ${data}`);
       if (type === 'ready') ready();
       if (type === 'message') texts.set(member, JSON.parse(data));
       if (type !== 'message' && type !== 'read') continue;
       events++;
       heardAt = performance.now();
     }
+    throw new Error('a stream has ended');
   };
 
   const sendReceipt = async (member: Writer): Promise<void> => {
@@ -48,17 +56,22 @@ export async function measureReaders(
   };
 
   try {
-    await severalAtOnce(
-      members,
-      AT_ONCE,
-      member => new Promise<void>((ready, failed) => streams.push(listen(member, ready).catch(failed))),
-    );
+    await severalAtOnce(members, AT_ONCE, async member => {
+      await new Promise<void>(ready =>
+        streams.push(
+          listen(member, ready)
+            .catch(e => failures.push(e))
+            .finally(ready),
+        ),
+      );
+    });
     [events, bytes] = [0, 0];
     await post();
-    await until(() => texts.size === members.length, 'the text at all members');
-    await severalAtOnce(members, AT_ONCE, sendReceipt);
+    await until(() => texts.size + failures.length >= members.length, 'the text at all members');
+    if (failures.length === 0) await severalAtOnce(members, AT_ONCE, sendReceipt);
     const sentAt = performance.now();
     await until(() => performance.now() - Math.max(sentAt, heardAt) > QUIET_MS, 'quiet streams');
+    if (failures.length > 0) throw failures[0];
     return { events, bytes };
   } finally {
     end.abort();
