@@ -12,6 +12,7 @@ import { type Change, sendOps } from 'engine/sync/op-sender';
 import { joinAll, joinedApi } from '../crowd';
 import { announce, postGrant, postSealed, type Writer } from '../dialogs';
 import { env, random } from '../environment';
+import { measureReaders } from './readers';
 
 const [CREWS, CREW_SIZE, DIALOGS] = [4, 50, 25];
 const READERS_OF_A_GRANT = 16;
@@ -73,6 +74,12 @@ export class Club {
     const text = `Text ${++this.written}: shall we meet at the harbour at ten?`;
     await postSealed(members[1 + (this.written % (members.length - 1))]!, chat, key!, text);
     return text;
+  }
+
+  /** All members listen while somebody writes to everybody, and then they read it. */
+  readByAll(cpuOfNode: () => number) {
+    const room = this.rooms[0]!;
+    return measureReaders(room.members, room.chat.id, () => this.say(room), cpuOfNode);
   }
 
   /** The newest messages of the group of everybody, as the node lists them. */

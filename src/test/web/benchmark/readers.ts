@@ -18,7 +18,8 @@ export async function measureReaders(
   members: readonly Writer[],
   group: ChatId,
   post: () => Promise<unknown>,
-): Promise<{ events: number; bytes: number }> {
+  cpuOfNode: () => number,
+): Promise<{ events: number; bytes: number; cpuSeconds: number }> {
   const end = new AbortController();
   setMaxListeners(0, end.signal);
   const streams: Promise<unknown>[] = [];
@@ -66,13 +67,14 @@ export async function measureReaders(
       );
     });
     [events, bytes] = [0, 0];
+    const cpu = cpuOfNode();
     await post();
     await until(() => texts.size + failures.length >= members.length, 'the text at all members');
     if (failures.length === 0) await severalAtOnce(members, AT_ONCE, sendReceipt);
     const sentAt = performance.now();
     await until(() => performance.now() - Math.max(sentAt, heardAt) > QUIET_MS, 'quiet streams');
     if (failures.length > 0) throw failures[0];
-    return { events, bytes };
+    return { events, bytes, cpuSeconds: cpuOfNode() - cpu };
   } finally {
     end.abort();
     await Promise.all(streams);

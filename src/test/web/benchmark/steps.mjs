@@ -1,8 +1,11 @@
 // What a member of a club does with a phone. The steps build on each other. Each reports the rows that it measures.
+import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { photo } from '../browser/test-media.mjs';
 import { press } from '../browser/user.mjs';
 
 const [TEXTS_OF_A_MONTH, TEXTS_OF_A_WEEK] = [2_800, 700];
+const [ALBUMS, PHOTOS] = [3, 10];
 /** A phone's list shows at least so many chats. */
 const VISIBLE_CHATS = 8;
 const [ROW, TEXT, SENT] = ['.chat-row', '.message .text', '.message:has([aria-label="Sent"])'];
@@ -32,9 +35,11 @@ async function coldOpen({ club, phone, report }) {
   await phone.rests();
 }
 
+const titleOf = (phone, title) => phone.page.locator('.chat-row-title').getByText(title, { exact: true });
+
 async function openChat(phone, title) {
   if (await phone.page.locator('.message').count()) await press(phone.page, /^Back/);
-  await phone.page.locator('.chat-row-title').getByText(title, { exact: true }).click();
+  await titleOf(phone, title).click();
   await phone.rests();
 }
 
@@ -86,8 +91,29 @@ async function joining({ joinLink, phone, newcomer, report }) {
   await phone.switchOff();
 }
 
-async function weekAway({ club, phone, newcomer, report, floorScript }) {
+async function photos({ phone, newcomer, report }) {
+  const file = await photo(newcomer.page);
+  for (let album = 1; album <= ALBUMS; album++) {
+    await newcomer.page.locator('input[type=file]').setInputFiles(Array(PHOTOS).fill(file));
+    await newcomer.page
+      .locator('.attached-photo img')
+      .nth(PHOTOS - 1)
+      .waitFor();
+    const cost = await send(newcomer);
+    if (album === ALBUMS) report(`send ${PHOTOS} photos`, cost);
+  }
   await newcomer.switchOff();
+
+  await phone.switchOn();
+  const cost = await phone.startMeter();
+  await phone.load();
+  await titleOf(phone, 'Regatta').click();
+  report(`cold open, ${ALBUMS * PHOTOS} new photos: the first`, await cost(await phone.shows('.photo-open img')));
+  report('… all', await cost(await phone.rests()));
+  await phone.switchOff();
+}
+
+async function weekAway({ club, phone, report, floorScript }) {
   const last = await club.talk(TEXTS_OF_A_WEEK);
   await phone.switchOn();
   const cost = await phone.startMeter();
@@ -107,4 +133,20 @@ async function weekAway({ club, phone, newcomer, report, floorScript }) {
   await phone.switchOff();
 }
 
-export const STEPS = [newDevice, coldOpen, sending, idling, joining, weekAway];
+/** The CPU seconds of a node's threads, apart from those that compile its code. */
+function cpuOfNode(pid) {
+  const read = (thread, name) => readFileSync(`/proc/${pid}/task/${thread}/${name}`, 'utf8');
+  const threads = readdirSync(`/proc/${pid}/task`).filter(thread => !read(thread, 'comm').includes('Compiler'));
+  return threads.reduce((sum, thread) => sum + parseInt(read(thread, 'schedstat')) / 1e9, 0);
+}
+
+async function everybodyReads({ club, phone, pid, report }) {
+  if (phone.link.countsTrips) return;
+  const rounds = [];
+  for (let i = 0; i < 9; i++) rounds.push(await club.readByAll(() => cpuOfNode(pid)));
+  // The first rounds only let the node compile its code.
+  const { events, ...cost } = rounds.slice(-3).sort((a, b) => a.cpuSeconds - b.cpuSeconds)[1];
+  report('the node: one text that all read', { ...cost, requests: `${events} events` });
+}
+
+export const STEPS = [newDevice, coldOpen, sending, idling, joining, photos, weekAway, everybodyReads];

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
+import { photo } from './test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
 
 const { url: node } = await new Node('local').start();
@@ -20,26 +21,8 @@ before(async () => {
 });
 after(() => browser?.close());
 
-/** Ada sends a picture that has details at every scale, as a photo has. */
-async function send(caption, width = 1600, height = 1200) {
-  const data = await ada.evaluate(
-    ([width, height]) => {
-      const canvas = Object.assign(document.createElement('canvas'), { width, height });
-      const context = canvas.getContext('2d');
-      let seed = 1;
-      const next = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
-      for (let side = 2048; side >= 4; side /= 2) {
-        for (let i = 0; i < Math.max(20, (width * height) / side ** 2); i++) {
-          context.fillStyle = `hsl(${100 + 120 * next()} 40% ${100 * next()}% / ${side > 64 ? 0.5 : 0.12})`;
-          context.fillRect(width * next() - side / 2, height * next() - side / 2, side, side);
-        }
-      }
-      return canvas.toDataURL('image/jpeg').split(',')[1];
-    },
-    [width, height],
-  );
-  const file = { name: 'pier.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(data, 'base64') };
-  await ada.locator('input[type=file]').setInputFiles(file);
+async function send(caption, width, height) {
+  await ada.locator('input[type=file]').setInputFiles(await photo(ada, width, height));
   await write(ada, caption);
 }
 

@@ -1,4 +1,25 @@
-// Sounds and videos for tests, and what tests ask a player.
+// Photos, sounds and videos for tests, and what tests ask a player.
+
+/** Draws a file in the page that has details at every scale, as a photo has. */
+export async function photo(page, width = 1600, height = 1200) {
+  const data = await page.evaluate(
+    ([width, height]) => {
+      const canvas = Object.assign(document.createElement('canvas'), { width, height });
+      const context = canvas.getContext('2d');
+      let seed = 1;
+      const next = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+      for (let side = 2048; side >= 4; side /= 2) {
+        for (let i = 0; i < Math.max(20, (width * height) / side ** 2); i++) {
+          context.fillStyle = `hsl(${100 + 120 * next()} 40% ${100 * next()}% / ${side > 64 ? 0.5 : 0.12})`;
+          context.fillRect(width * next() - side / 2, height * next() - side / 2, side, side);
+        }
+      }
+      return canvas.toDataURL('image/jpeg').split(',')[1];
+    },
+    [width, height],
+  );
+  return { name: 'pier.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(data, 'base64') };
+}
 
 /** A quiet tone of 96 000 bytes a second. */
 export function wav(seconds, rate = 48_000) {
