@@ -13,7 +13,7 @@ export async function startProxy(
   const nodes = [node].flat();
   let turn = 0;
   let cut = false;
-  const server = createServer(async (incoming, answer) => {
+  const pass = async (incoming: IncomingMessage, answer: ServerResponse): Promise<void> => {
     if (await answers(incoming, answer)) return;
     const { hostname, port } = new URL(nodes[turn++ % nodes.length]!);
     const outgoing = request(
@@ -26,7 +26,8 @@ export async function startProxy(
     outgoing.on('error', () => answer.destroy());
     answer.on('close', () => outgoing.destroy());
     incoming.pipe(outgoing);
-  });
+  };
+  const server = createServer((incoming, answer) => void pass(incoming, answer));
   // The server shares its event loop with the client. If that is late, it would close a connection that is being reused.
   server.keepAliveTimeout = 0;
   server.on('connection', socket => {
