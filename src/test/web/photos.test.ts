@@ -1,5 +1,7 @@
 /** Photos with thumbnails: what they cost, and that a thumbnail goes wherever its photo goes. */
 import assert from 'node:assert/strict';
+import { setImmediate } from 'node:timers/promises';
+import { Connections } from 'engine/features/files/connections';
 import { after, describe, test, type TestContext } from 'node:test';
 import type { Chat, ChatFile, NewFile } from 'model';
 import {
@@ -217,4 +219,17 @@ describe('a thumbnail', () => {
     const { full } = await photoWith(atBen, 'album', 1);
     await until(() => isStored(full), 'the photo');
   });
+});
+
+test('attack: small files that never come leave a connection for texts', async () => {
+  const connections = new Connections();
+  const running: ((e: Error) => void)[] = [];
+  for (let i = 0; i < 64; i++)
+    connections.use(true, 1_000, () => new Promise((_, fail) => running.push(fail))).catch(() => undefined);
+  await setImmediate();
+
+  for (const fail of running.splice(0)) fail(new Error('the node lacks the piece'));
+  await setImmediate();
+
+  assert.equal(running.length, 4);
 });

@@ -366,6 +366,7 @@ story('a text goes to another node before its request to a hanging one has timed
   const reached: string[] = [];
   let hadTimedOut: boolean | undefined;
   ada.filters.push(async ({ url, init: { signal }, line }, pass) => {
+    if (line === 'GET /node') return pass();
     if (world.servers.at(url) === b) {
       hadTimedOut ??= hanging.get('text')!.aborted;
       reached.push(line);
@@ -377,7 +378,7 @@ story('a text goes to another node before its request to a hanging one has timed
   });
 
   await deeds.write(ada, club);
-  for (const request of ['text', 'GET /node']) {
+  for (const request of ['text', 'GET /conversations']) {
     await until(() => hanging.has(request), `the request "${request}"`);
     await world.clock.skip(2.5 * SECOND);
   }

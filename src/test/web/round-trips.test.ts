@@ -4,6 +4,8 @@
  */
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, test } from 'node:test';
+import { severalAtOnce } from 'engine/base/lists';
+import { hlcAt, pathOf, readContent } from 'engine/protocol/records';
 import type { Chat, Parley } from 'model';
 import { Club } from './benchmark/club';
 import { joinAll } from './crowd';
@@ -142,6 +144,23 @@ test('a text takes 1 round trip although somebody has joined the network', async
   crew.typed();
 
   await sendInOneTrip(crew, 'Welcome');
+});
+
+test('after a long absence the open chat shows that a text was read meanwhile', async () => {
+  const { chat, members } = club.rooms[2]!;
+  const crew = await openGroup(ada, chat.id);
+  await say(crew, 'Who has the key?');
+  await idle(ada);
+  proxy.setConnected(false);
+  const [{ api }, position] = [members[1]!, hlcAt(Date.now() + 1_000)];
+  await api.write(
+    await api.prepare('POST', `${pathOf(chat)}/messages/read`, { position }, 'read', readContent(chat.id, position)),
+  );
+  await severalAtOnce(Array(210).fill(club.rooms[3]), 8, async room => void (await club.say(room)));
+
+  proxy.setConnected(true);
+
+  await until(() => crew.messages.value.at(-1)!.delivery?.state === 'read', 'the ticks');
 });
 
 test('a newcomer can write 5 round trips after "Join"', async () => {

@@ -89,18 +89,19 @@ async function cached(url: string): Promise<Response | undefined> {
   return kept && verified(url, kept);
 }
 
-/** Caches a response if its content is right, and returns whether it is. */
+/** Caches a response if its content is right and there is room. Returns whether the content is right. */
 async function store(url: string, response: Response): Promise<boolean> {
   const copy = await verified(url, response);
   // The page deletes the cache when its user logs out.
-  if (copy && (await caches.has(CACHE))) await (await caches.open(CACHE)).put(keyOf(url), copy);
+  if (copy && (await caches.has(CACHE)))
+    await (await caches.open(CACHE)).put(keyOf(url), copy).catch(e => isStorageFull(e) || Promise.reject(e));
   return copy !== undefined;
 }
 
 /** Asks the node, past the browser's HTTP cache: that may hold a changed file too. */
 async function download(url: string): Promise<Response> {
   const response = await fetch(url, { cache: 'reload' });
-  await store(url, response).catch(e => (isStorageFull(e) ? undefined : Promise.reject(e)));
+  await store(url, response);
   return response;
 }
 

@@ -189,6 +189,23 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   assert.ok(!(await isWaiting()));
 });
 
+test('a new version is offered although the storage has no room for its files', async t => {
+  const server = await upgradable();
+  t.after(server.close);
+  const page = await openPage(browser, server.address);
+  await start(page, 'Ada');
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.reload();
+  await connected(page);
+  const [devTools, { origin }] = [await page.context().newCDPSession(page), new URL(server.address)];
+  const { usage } = await devTools.send('Storage.getUsageAndQuota', { origin });
+  await devTools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: usage + 100_000 });
+
+  server.upgrade();
+
+  await page.getByText('A new version is ready.').waitFor();
+});
+
 const CHANGED_SCRIPT = 'globalThis.isChanged = true;';
 const CHANGED_PAGE = `<script>${CHANGED_SCRIPT}</script>`;
 const isChanged = page => page.evaluate(() => globalThis.isChanged === true);

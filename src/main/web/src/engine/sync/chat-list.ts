@@ -1,7 +1,7 @@
 /** Reads the node's list of conversations after events were missed. It finds new chats, and brings the previews. */
 import { computed, signal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
-import { withJitter } from '../base/environment';
+import { within, withJitter } from '../base/environment';
 import { reportIfUnexpected, tolerate } from '../base/errors';
 import { severalAtOnce } from '../base/lists';
 import { MINUTE } from '../base/time';
@@ -30,8 +30,11 @@ const LONGEST_PAUSE_MS = 2 * MINUTE;
 /** How many chats are taken at a time. Most need a request for their ops or their keys. */
 const AT_ONCE = 32;
 
+/** For how long the previews go before all other messages. A slow chat must not hold up the others for longer. */
+const HEAD_START_MS = 3_000;
+
 export class ChatList {
-  /** Whether the previews of a page of the list are being stored. They come before all other messages. */
+  /** Whether other messages should wait for the previews. */
   readonly isBusy = signal(false);
   private pauseMs = FIRST_PAUSE_MS;
 
@@ -91,15 +94,11 @@ export class ChatList {
         this.people
           .askAll(people.filter(isAddress).filter(one => !this.tables.person.at(one).peek()))
           .catch(e => skip(e) ?? (failure ??= e));
-      this.isBusy.value = true;
-      await this.createDialogs(listed)
-        .then(() =>
-          Promise.all([
-            name(listed.map(({ peer, last }) => peer ?? last?.author)),
-            severalAtOnce(listed, AT_ONCE, one => this.take(one).catch(skip)),
-          ]),
-        )
-        .finally(() => (this.isBusy.value = false));
+      const named = name(listed.map(({ peer, last }) => peer ?? last?.author));
+      const taken = this.createDialogs(listed).then(() =>
+        severalAtOnce(listed, AT_ONCE, one => this.take(one).catch(skip)),
+      );
+      await Promise.all([named, this.beforeAllElse(taken)]);
       const chats = listed.flatMap(({ chat_id: id }) => this.tables.chat.at(id).peek() ?? []);
       chats.forEach(({ id }) => unlisted.delete(id));
       await name(chats.flatMap(({ peer, last, addedBy }) => (peer ? [] : [last?.author, addedBy])));
@@ -109,6 +108,12 @@ export class ChatList {
     await this.people.askAll(known, 0).catch(e => skip(e) ?? (failure ??= e));
     await roster;
     if (failure) throw failure;
+  }
+
+  private async beforeAllElse(work: Promise<unknown>): Promise<void> {
+    this.isBusy.value = true;
+    await within(this.session.env, HEAD_START_MS, work).finally(() => (this.isBusy.value = false));
+    await work;
   }
 
   /**

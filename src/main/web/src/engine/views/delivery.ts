@@ -52,10 +52,10 @@ export function readingOf(
 }
 
 /**
- * Asks who has read in an open group, while the user's last message there is not shown as read: at once, and after
- * each answer, whose author gets the receipts from then on. Returns how to stop.
+ * Asks who has read in an open group, while the user's last message there is not shown as read: at once, after
+ * missed events, and after each answer, whose author gets the receipts from then on. Returns how to stop.
  */
-export function watchReads({ env, background }: Session, chats: Chats, id: ChatId, view: ShownChat): () => void {
+export function watchReads({ env, store, background }: Session, chats: Chats, id: ChatId, view: ShownChat): () => void {
   const isUnread = computed(() => {
     const { state } = view.messages.value.findLast(({ delivery }) => delivery)?.delivery ?? {};
     return state === 'sent' || state === 'on_nodes';
@@ -65,9 +65,12 @@ export function watchReads({ env, background }: Session, chats: Chats, id: ChatI
     return isUnread.value && !last?.own ? last?.id : undefined;
   });
   const ask = (): void => background(chats.askReads(id, () => !isUnread.peek()));
-  ask();
   const atOpening = answer.peek();
-  return effect(() => (answer.value && answer.value !== atOpening ? env.after(READING_MS, ask) : undefined));
+  const stops = [
+    store.epoch.subscribe(ask),
+    effect(() => (answer.value && answer.value !== atOpening ? env.after(READING_MS, ask) : undefined)),
+  ];
+  return () => stops.forEach(stop => stop());
 }
 
 /** The number of nodes that are known to have a sent message. */

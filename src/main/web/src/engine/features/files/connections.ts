@@ -13,9 +13,9 @@ const SMALL_PER_PIECE = MAX_SMALL_REQUESTS / MAX_REQUESTS;
 export const SMALL_FILE_BYTES = 8 * 1024 * 1024;
 
 interface Waiting {
-  /** As how many small requests it counts. */
-  readonly weight: number;
-  start(): void;
+  readonly bytes: number;
+  /** @param weight as how many small requests it counts */
+  start(weight: number): void;
 }
 
 export class Connections {
@@ -23,16 +23,22 @@ export class Connections {
   private readonly bulk: Waiting[] = [];
   private running = 0;
   private runningBulk = 0;
+  /** A node holds a request for a piece that it lacks. So after a failure, no request counts as small. */
+  private hasFailed = false;
 
   /** Runs a request when its turn has come. Of urgent ones the latest goes first: it is the one on the screen. */
   async use<T>(isUrgent: boolean, bytes: number, request: () => Promise<T>): Promise<T> {
-    const weight = Math.ceil(SMALL_PER_PIECE * Math.min(1, bytes / SLICE_BYTES));
-    await new Promise<void>(start => {
-      (isUrgent ? this.urgent : this.bulk).push({ weight, start });
+    const weight = await new Promise<number>(start => {
+      (isUrgent ? this.urgent : this.bulk).push({ bytes, start });
       this.startNext();
     });
     try {
-      return await request();
+      const result = await request();
+      this.hasFailed = false;
+      return result;
+    } catch (e) {
+      this.hasFailed = true;
+      throw e;
     } finally {
       this.running -= weight;
       if (!isUrgent) this.runningBulk -= weight;
@@ -42,12 +48,14 @@ export class Connections {
 
   private startNext(): void {
     while (this.running < MAX_SMALL_REQUESTS) {
-      let next = this.urgent.pop();
-      if (!next && this.runningBulk < MAX_BULK_REQUESTS * SMALL_PER_PIECE && (next = this.bulk.shift()))
-        this.runningBulk += next.weight;
+      const isBulk = this.urgent.length === 0;
+      if (isBulk && this.runningBulk >= MAX_BULK_REQUESTS * SMALL_PER_PIECE) return;
+      const next = isBulk ? this.bulk.shift() : this.urgent.pop();
       if (!next) return;
-      this.running += next.weight;
-      next.start();
+      const weight = Math.ceil(SMALL_PER_PIECE * (this.hasFailed ? 1 : Math.min(1, next.bytes / SLICE_BYTES)));
+      this.running += weight;
+      if (isBulk) this.runningBulk += weight;
+      next.start(weight);
     }
   }
 }

@@ -53,14 +53,14 @@ export class FileApi {
   /** Sends a list or a piece. `id` is its hash. */
   async put(path: string, bytes: Uint8Array, id: Uint8Array, transfer: Transfer): Promise<void> {
     await this.timed(transfer, bytes.length, signal =>
-      this.api.request('PUT', path, { bytes, digest: id }, { signal }),
+      this.api.request('PUT', path, { bytes, digest: id }, { signal, priority: 'low' }),
     );
   }
 
   /** Fetches a list or a piece. Throws {@link Malformed} unless it has this length, and reads no further. */
   get(path: string, length: number, transfer: Transfer): Promise<Uint8Array> {
     return this.timed(transfer, length, async signal => {
-      const reader = (await this.api.request('GET', path, '', { signal })).body?.getReader();
+      const reader = (await this.api.request('GET', path, '', { signal, priority: 'low' })).body?.getReader();
       const bytes = new Uint8Array(length);
       let received = 0;
       while (reader) {

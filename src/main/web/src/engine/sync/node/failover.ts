@@ -15,7 +15,7 @@ import { Siblings } from './siblings';
 /** The page's own node is tried again after a quarter of the time for which it has been gone, within these limits. */
 const [SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS] = [15_000, 300_000];
 /** If the node in use has not answered by then, the others are asked too, and the first answer decides. */
-const HEAD_START_MS = 2_500;
+const HEAD_START_MS = 1_500;
 const PROBE_MS = 10_000;
 
 /** The nodes at which the page at `base` may go on. */
@@ -29,8 +29,6 @@ export class Failover {
   private checking: Promise<void> | undefined;
   private learning = Promise.resolve();
 
-  /** Whether the node in use must serve a signed request, since it has failed one. */
-  private isSuspect = false;
   private triedHome = 0;
 
   constructor(
@@ -76,19 +74,14 @@ export class Failover {
 
   /** Called when a request has failed. */
   failed(e: unknown): void {
-    if (!isFailure(e)) return;
-    this.isSuspect = true;
-    this.session.background(this.check());
+    if (isFailure(e)) this.session.background(this.check());
   }
 
   /** Called with each answer of the node in use to `GET /node`. Fails if the page has gone on at another instead. */
   async answered(info: NodeInfo): Promise<void> {
     const { api } = this.session;
     if (api.isAway) return;
-    if (this.others.length > 0 && !this.isHome(info.peer_id)) {
-      this.isSuspect = true;
-      await this.check();
-    }
+    if (this.others.length > 0 && !this.isHome(info.peer_id)) await this.check();
     if (api.isAway) throw new Unreachable('another node has the address');
     if (info.access !== 'private') this.learn(() => this.learnSetting(info));
   }
@@ -111,7 +104,7 @@ export class Failover {
     const others = this.others.filter(({ peer }) => peer !== away?.peer);
     if (this.end.aborted || (!away && others.length === 0)) return;
     let works = false;
-    const present = this.probe(away, this.isSuspect).then(
+    const present = this.probe(away).then(
       () => void (works = true),
       e => (isFailure(e) ? Promise.reject(e) : void (works = true)),
     );
@@ -123,22 +116,22 @@ export class Failover {
     const candidates = works ? [] : away ? [undefined, ...others] : others;
     const chosen = await Promise.any([
       present.then(() => away),
-      ...candidates.map(node => this.probe(node, true).then(() => node)),
+      ...candidates.map(node => this.probe(node).then(() => node)),
     ]).catch(({ errors }: AggregateError) => {
       errors.forEach(e => reportIfUnexpected(this.session.env, e));
       return null;
     });
     if (chosen === null) return;
-    this.isSuspect = false;
+
     if (chosen !== away) await this.use(chosen, away);
   }
 
   /**
-   * Fails unless a node answers with the peer id that is expected there.
+   * Fails unless a node has the peer id that is expected there, and serves the user. One that was removed, or has no
+   * store, does not.
    * @param node undefined for the page's own
-   * @param signed whether it must serve the user too; a node that was removed, or has no store, does not
    */
-  private async probe(node: KnownNode | undefined, signed: boolean): Promise<NodeInfo> {
+  private async probe(node: KnownNode | undefined): Promise<NodeInfo> {
     const { base, signer } = this.session.api;
     // Behind a load balancer a sibling may answer, as long as it accepts what is signed for the page's own node.
     const siblings = new Siblings(this.session.env, () => (this.list?.homeRemoved ? undefined : this.list?.home));
@@ -156,7 +149,7 @@ export class Failover {
       return info;
     };
     const info = await expected();
-    if (signed) await api.get('/conversations?limit=1').finally(expected);
+    await api.get('/conversations?limit=1').finally(expected);
     return info;
   }
 
@@ -168,7 +161,7 @@ export class Failover {
     const waitedMs = Math.abs(env.now() - this.triedHome);
     if (waitedMs < pauseMs) return pauseMs - waitedMs;
     this.triedHome = env.now();
-    const info = await this.probe(undefined, true).catch(tolerate(env));
+    const info = await this.probe(undefined).catch(tolerate(env));
     const away = this.list?.away;
     if (away && info && !info.network.catching_up) await this.use(undefined, away);
     return pauseMs;

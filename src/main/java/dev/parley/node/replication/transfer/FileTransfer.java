@@ -107,10 +107,13 @@ public final class FileTransfer implements PeerListener {
   }
 
   private void tick() {
-    inventory.tick();
-    askForNextDue();
-    long dueAt = Math.min(inventory.nextScanAt(), missing.nextDueAt());
-    ticks.within(Math.max(TICK_MILLIS, dueAt - loop.now()));
+    try {
+      inventory.tick();
+      askForNextDue();
+    } finally {
+      long dueAt = Math.min(inventory.nextScanAt(), missing.nextDueAt());
+      ticks.within(Math.max(TICK_MILLIS, dueAt - loop.now()));
+    }
   }
 
   private void askForNextDue() {
