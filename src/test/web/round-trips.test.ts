@@ -10,7 +10,7 @@ import type { Chat, Parley } from 'model';
 import { Club } from './benchmark/club';
 import { joinAll } from './crowd';
 import { Node, privateNetwork } from './nodes.mjs';
-import { browser, closeAll, closeTabs, connected, databaseOf, openGroup, previewIn, say } from './people';
+import { browser, closeAll, closeTabs, connected, databaseOf, openGroup, previewIn, say, texts } from './people';
 import { codeOf, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { idle, until } from './wait.mjs';
@@ -51,8 +51,8 @@ async function roundTrip(...requests: RegExp[]): Promise<void> {
 
 let club: Club, group: string, link: string, ada: Parley;
 
-const showsAll = (texts: readonly string[]): Promise<unknown> =>
-  until(() => club.rooms.every(({ chat }, i) => previewIn(ada, chat.id) === texts[i]), 'all previews');
+const showsAll = (previews: readonly string[]): Promise<unknown> =>
+  until(() => club.rooms.every(({ chat }, i) => previewIn(ada, chat.id) === previews[i]), 'all previews');
 
 async function firstScreen(): Promise<Parley> {
   const one = await browser(proxy.url);
@@ -161,6 +161,27 @@ test('after a long absence the open chat shows that a text was read meanwhile', 
   proxy.setConnected(true);
 
   await until(() => crew.messages.value.at(-1)!.delivery?.state === 'read', 'the ticks');
+});
+
+test('a chat that is open during a long absence goes on at its first unread text, without a gap', async () => {
+  const room = club.rooms[4]!;
+  const crew = await openGroup(ada, room.chat.id);
+  await say(crew, 'Back soon');
+  crew.markRead(crew.messages.value.at(-1)!.id);
+  await idle(ada);
+  proxy.setConnected(false);
+  const first = await club.say(room);
+  await severalAtOnce(Array(210).fill(room), 8, async () => void (await club.say(room)));
+
+  proxy.setConnected(true);
+
+  await until(() => texts(crew).at(-1) !== 'Back soon', 'new texts');
+  await idle(ada);
+  const next = texts(crew).indexOf('Back soon') + 1;
+  assert.deepEqual(
+    [texts(crew)[next], crew.firstUnread, crew.later.value],
+    [first, crew.messages.value[next]!.id, true],
+  );
 });
 
 test('a newcomer can write 5 round trips after "Join"', async () => {

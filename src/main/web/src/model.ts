@@ -441,7 +441,7 @@ export interface Chat {
   readonly later: ReadonlySignal<boolean>;
   /** The others who are typing. Always empty without read receipts. */
   readonly typing: ReadonlySignal<readonly Person[]>;
-  /** The first message that was unread when the conversation was opened. */
+  /** The first message that was unread when the conversation was opened, or when many came at once. */
   readonly firstUnread?: MessageId;
   /** The late messages before the read position that the user has not seen, oldest first. They count as unread. */
   readonly unseen: ReadonlySignal<readonly MessageId[]>;

@@ -31,7 +31,7 @@ import { orderAfter, orderOf } from '../protocol/cursors';
 import { attachmentOf } from '../protocol/files/item';
 import { compareHlc, laterHlc, timeOf } from '../protocol/records';
 import type { WireReading } from '../protocol/wire';
-import { backInList, isHeld, isShown, isVisible, unreadAfter, unreadOf } from '../store/chat-state';
+import { backInList, isHeld, isShown, isUnread, isVisible, unreadAfter, unreadOf } from '../store/chat-state';
 import { missingPeriods } from '../store/coverage';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -60,6 +60,9 @@ import { STEP, Window } from './window';
 const WAIT_FOR_KEY_MS = 7 * DAY;
 /** How many messages with files are remembered outside the window. */
 const LISTED = 5_000;
+
+/** So many new messages fit on any screen. */
+const FEW = 3;
 
 export interface Parts {
   readonly session: Session;
@@ -142,7 +145,11 @@ export class ChatView implements Chat {
     });
     // A change of members stays visible, since it decides who can read. A new title is only text.
     const events = (
-      this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored)
+      this.parts.group?.events(
+        stored[0]?.hlc,
+        this.earlier.value === 'end',
+        this.later.value ? (stored.at(-1)?.hlc ?? '0') : undefined,
+      ) ?? this.renaming(stored)
     ).filter(
       ({ author, content, time }) =>
         time > deletedAt && (!['title', 'picture'].includes(content.type) || !this.isHidden(author.address)),
@@ -178,7 +185,7 @@ export class ChatView implements Chat {
     readonly id: string,
     protected readonly parts: Parts,
   ) {
-    this.window = new Window(parts.session, parts.history, id);
+    this.window = new Window(parts.session, parts.history, id, messages => this.appended(messages));
     this.gaps = new Gaps(id, this.window.messages, parts);
     this.stopFollowing = parts.session.store.onMessages(written => written.chat === id && this.follow(written));
     this.conversation = parts.conversation;
@@ -214,6 +221,15 @@ export class ChatView implements Chat {
     this.window.close();
     this.gaps.close();
     this.stopFollowing();
+  }
+
+  /** Of many messages that come at once, the user sees the first, as on opening the chat. */
+  private appended(messages: readonly Stored[]): void {
+    const chat = this.chats.at(this.id).peek()!;
+    const isNews = (message: Stored): boolean =>
+      isUnread(chat, message, this.parts.session.self) && this.isVisible(message);
+    if (messages.filter(isNews).length > FEW)
+      this.firstUnread = idOf(this.window.messages.peek().find(isNews) ?? messages[0]!);
   }
 
   /** Updates what is kept outside the window. */

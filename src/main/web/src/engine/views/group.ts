@@ -87,12 +87,13 @@ export class GroupView {
   ) {}
 
   /** The group's events from a message on; all events if the window includes the beginning. */
-  events(from: string | undefined, isBeginning: boolean, cutOff: boolean): Message[] {
+  events(from: string | undefined, isBeginning: boolean, until: string | undefined): Message[] {
     const state = this.state.value;
-    if (!state || cutOff) return [];
+    if (!state) return [];
     const since = isBeginning ? '0' : (from ?? '0');
     return this.ops.value
       .filter(op => state.counting.has(op.op_id) && compareHlc(op.hlc, since) >= 0)
+      .filter(op => until === undefined || compareHlc(op.hlc, until) <= 0)
       .flatMap(op => this.show(op, state));
   }
 

@@ -13,12 +13,15 @@ export const STEP = 50;
 const MAX = 300;
 /** The maximum number of pages fetched for one step back. */
 const MAX_PAGES = 5;
+/** The texts of such a page, if events were missed while the chat was open. */
+const MISSED_PAGE = 250;
 
 export class Window {
   private readonly shown = signal<readonly Message[]>([]);
   private readonly before = signal<'more' | 'loading' | 'end'>('loading');
   private readonly after = signal(false);
   private readonly stop: () => void;
+  private isCatchingUp = false;
 
   /** Oldest first. */
   readonly messages: ReadonlySignal<readonly Message[]> = this.shown;
@@ -26,10 +29,12 @@ export class Window {
   /** Whether there are newer messages than those shown. */
   readonly later: ReadonlySignal<boolean> = this.after;
 
+  /** @param appended is told of the messages that have come in at the end, before they are drawn */
   constructor(
     private readonly session: Session,
     private readonly history: History,
     private readonly chat: ChatId,
+    private readonly appended: (messages: readonly Message[]) => void,
   ) {
     this.stop = session.store.onMessages(written => {
       if (written.chat !== chat) return;
@@ -121,7 +126,7 @@ export class Window {
    * Fetches the messages back to a sort position, or else one step before the window, if this device may lack some.
    * Returns whether nothing more can be fetched.
    */
-  private async fill(order?: string): Promise<boolean> {
+  private async fill(order?: string, texts = STEP): Promise<boolean> {
     const { chat } = this.session.store.tables;
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const stored = chat.at(this.chat).peek()!;
@@ -129,7 +134,7 @@ export class Window {
       const from = syncedFrom(this.session, stored);
       if (from !== undefined && placeOf(from) <= (order ?? (await this.oneStepBack()))) return false;
       try {
-        await this.history.fetchEarlier(this.chat);
+        await this.history.fetchEarlier(this.chat, texts);
       } catch (e) {
         reportIfUnexpected(this.session.env, e);
         return true; // Offline: only the stored messages are available.
@@ -149,15 +154,46 @@ export class Window {
     const known = this.shown.peek();
     const first = known[0] && orderOf(known[0]);
     const last = known.at(-1) && orderOf(known.at(-1)!);
-    const fitting = messages.filter(message => {
-      const order = orderOf(message);
-      const isAfter = last === undefined || order > last;
-      return isAfter ? !this.after.peek() : order >= first! || this.before.peek() === 'end';
-    });
+    const isAfter = (message: Message): boolean => last === undefined || orderOf(message) > last;
+    const isOfOthers = (message: Message): boolean => message.author !== this.session.self;
+    if (last && !this.after.peek() && messages.some(one => isAfter(one) && isOfOthers(one)) && this.mayLackAfter(last))
+      this.session.background(this.catchUp(last));
+    const fitting = messages.filter(message =>
+      isAfter(message)
+        ? !this.after.peek() && !(this.isCatchingUp && isOfOthers(message))
+        : orderOf(message) >= first! || this.before.peek() === 'end',
+    );
     if (fitting.length === 0) return;
     const all = merge(known, fitting).filter(isKept);
     this.shown.value = all.slice(-MAX);
     if (all.length > MAX && this.before.peek() === 'end') this.before.value = 'more';
+    this.appended(fitting.filter(isAfter));
+  }
+
+  /** Whether events were missed, and the chat was not compared back to a sort position since. */
+  private mayLackAfter(order: string): boolean {
+    const stored = this.session.store.tables.chat.at(this.chat).peek()!;
+    const from = syncedFrom(this.session, stored);
+    const isOpening = this.before.peek() === 'loading';
+    return !isOpening && !isComplete(this.session, stored) && (from === undefined || placeOf(from) > order);
+  }
+
+  /** Goes on after the last message without a gap. Else the user would seem to have read what is not there yet. */
+  private async catchUp(last: string): Promise<void> {
+    if (this.isCatchingUp) return;
+    this.isCatchingUp = true;
+    try {
+      await this.fill(last, MISSED_PAGE);
+      const newer = await this.session.store.db.messagesAfter(this.number, last, STEP);
+      // The window may have moved meanwhile.
+      if (!this.shown.peek().some(message => orderOf(message) === last)) return;
+      this.after.value = newer.length === STEP;
+      const older = this.shown.peek().filter(message => orderOf(message) <= last);
+      this.shown.value = merge(older, newer).slice(-MAX);
+      this.appended(newer);
+    } finally {
+      this.isCatchingUp = false;
+    }
   }
 }
 

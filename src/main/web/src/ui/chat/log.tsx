@@ -1,7 +1,7 @@
 import { type Signal, useSignal } from '@preact/signals';
 import type { JSX, RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Chat } from '../../model';
+import type { Chat, MessageId } from '../../model';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
@@ -37,7 +37,7 @@ interface Props {
 export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const parley = useParley();
   const swipeHint = useRef<HTMLSpanElement>(null);
-  const hasShownUnread = useRef(false);
+  const shownUnread = useRef<MessageId>(undefined);
   const isAway = useSignal(false);
   const floating = useFloatingDate();
   const hit = chosenHit.value;
@@ -45,18 +45,18 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const hasEarlier = chat.earlier.value !== 'end';
   const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
   const hasLater = chat.later.value;
-  const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), []);
+  const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), [chat.firstUnread]);
   // Late messages stand above the line, and have a strip of their own.
-  const unread = useMemo(() => allUnread - chat.unseen.peek().length, []);
+  const unread = useMemo(() => allUnread - chat.unseen.peek().length, [chat.firstUnread]);
   const entries = useMemo(() => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined), [messages]);
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 
   useScrollAnchor(scroller, messages, !hasLater);
   // The messages come after the first rendering.
   useLayoutEffect(() => {
-    const line = !hasShownUnread.current && unread > 0 && scroller.current!.querySelector('.unread-line');
+    const line = shownUnread.current !== chat.firstUnread && scroller.current!.querySelector('.unread-line');
     if (!line) return;
-    hasShownUnread.current = true;
+    shownUnread.current = chat.firstUnread;
     const above = scroller.current!.getBoundingClientRect().top - line.getBoundingClientRect().top;
     if (above > 0) scroller.current!.scrollTop -= above + 8;
   }, [entries]);
