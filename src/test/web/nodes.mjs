@@ -198,14 +198,21 @@ export class NodeProcess extends Node {
 }
 
 /**
- * Starts nodes: the first founds a private network, and the others join it.
+ * Starts nodes: the first founds a private network, and the others join it. Resolves when each lists the URLs of all:
+ * a node publishes its own by a timer, and a device that comes earlier has no node to go on at.
  * @type {<T extends Node[]>(...nodes: T) => Promise<T>}
  */
 export const privateNetwork = async (first, ...others) => {
   first.settings.PARLEY_ACCESS = 'private';
   await first.start();
   for (const node of others) await first.add(node);
-  return [first, ...others];
+  const nodes = [first, ...others];
+  const listsAll = async ({ plainUrl }) => {
+    const status = await quickCommand(['network', 'status', '--json', '--data', first.data, '--node', plainUrl]);
+    return JSON.parse(status).nodes.filter(({ url }) => url).length === nodes.length;
+  };
+  if (others.length > 0) for (const node of nodes) await until(() => listsAll(node), `all URLs at node ${node.name}`);
+  return nodes;
 };
 
 /** Waits until these nodes hold the same records. */

@@ -348,18 +348,7 @@ storyOfBoth(
   },
 );
 
-/** A node publishes its URL by a timer that no skip of the clock moves. */
-async function learnBothNodes(admin: Device): Promise<void> {
-  const actions = await tabOf(admin).parley.admin();
-  await until(
-    async () => (await actions.overview()).nodes.filter(({ url }) => url).length === 2,
-    'the URLs of both nodes',
-  );
-  await admin.world.settle();
-}
-
 story('an idle page makes no request, although it knows another node', 2, async ({ world, ada, club }) => {
-  await learnBothNodes(ada);
   await deeds.enter(ada, club);
   await world.settle(2 * MINUTE);
   const requests: string[] = [];
@@ -372,7 +361,6 @@ story('an idle page makes no request, although it knows another node', 2, async 
 
 story('a text goes to another node before its request to a hanging one has timed out', 2, async cast => {
   const { world, b, ada, club } = cast;
-  await learnBothNodes(ada);
   await say(ada, club);
   const hanging = new Map<string, AbortSignal>();
   const reached: string[] = [];
