@@ -82,6 +82,8 @@ export class Node {
     this.settings = {
       PARLEY_DATA: this.data,
       PARLEY_NODE_NAME: name,
+      // Most tests look at the chats that they have made themselves.
+      PARLEY_FIRST_GROUP: '',
       PARLEY_HTTP_PORT: 0,
       PARLEY_HTTP_INSTANCES: 1,
       PARLEY_HTTP_LIMITS_ADDRESS_RATE: 0,

@@ -13,6 +13,7 @@ import dev.parley.protocol.Terms;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What an op does, before it has a place among the ops of its group.
@@ -42,7 +43,8 @@ public record Change(OpType type, Address target, Role role, String title, Terms
   static Change sameTitle(MemberOp titled) {
     return title(titled.title())
         .withTerms(
-            titled.terms().without(Term.TIMER).without(Term.HISTORY).without(Term.RESPONSES));
+            Stream.of(Term.TIMER, Term.HISTORY, Term.RESPONSES, Term.LISTED, Term.INVITER)
+                .reduce(titled.terms(), Terms::without, (one, other) -> other));
   }
 
   public Change withTitle(String newTitle) {

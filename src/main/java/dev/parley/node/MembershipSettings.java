@@ -33,7 +33,8 @@ final class MembershipSettings {
         join(settings.text("join", "")),
         url(settings),
         name(settings, "node.name", defaults.nodeName(), NODE_NAME_BYTES),
-        name(settings, "network_name", defaults.networkName(), NETWORK_NAME_BYTES));
+        name(settings, "network_name", defaults.networkName(), NETWORK_NAME_BYTES),
+        visible(settings, "first_group", defaults.firstGroup(), NETWORK_NAME_BYTES));
   }
 
   /** The error does not quote the value, as other errors do: a link is a secret. */
@@ -70,11 +71,16 @@ final class MembershipSettings {
   }
 
   private static String name(Settings settings, String setting, String otherwise, int maxBytes) {
+    String name = visible(settings, setting, otherwise, maxBytes);
+    return name.isEmpty() ? otherwise : name;
+  }
+
+  private static String visible(Settings settings, String setting, String otherwise, int maxBytes) {
     String name = settings.text(setting, otherwise).strip();
     if (name.getBytes(StandardCharsets.UTF_8).length > maxBytes
         || !name.codePoints().allMatch(VisibleCharacters::contains)) {
       throw settings.wrong(setting, "must be at most " + maxBytes + " bytes of visible characters");
     }
-    return name.isEmpty() ? otherwise : name;
+    return name;
   }
 }

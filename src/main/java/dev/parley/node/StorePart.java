@@ -88,7 +88,7 @@ final class StorePart implements NodePart {
         .compose(
             file -> {
               membership = file.membership();
-              founder = new MembershipVerticle(key.node(), file);
+              founder = new MembershipVerticle(key.node(), file, key.signingKey());
               return vertx.executeBlocking(() -> open(setup, closers));
             })
         .compose(opened -> store.deploy(vertx, addresses))

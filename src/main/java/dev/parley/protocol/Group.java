@@ -4,16 +4,21 @@ package dev.parley.protocol;
  * The kind and title of a group. The kind never changes, because the chat id derives from it.
  *
  * @param takesResponses whether it is a channel in which all members may send messages
+ * @param isListed whether everybody in the network may join. Its creator is then a node
  */
-public record Group(ChatKind kind, String title, boolean takesResponses) {
+public record Group(ChatKind kind, String title, boolean takesResponses, boolean isListed) {
 
   public static Group of(GroupOp create, String title) {
     boolean isChannel = create.kind() == ChatKind.CHANNEL;
-    return new Group(create.kind(), title, isChannel && create.terms().has(Term.RESPONSES));
+    return new Group(
+        create.kind(),
+        title,
+        isChannel && create.terms().has(Term.RESPONSES),
+        create.kind() != ChatKind.NETWORK && create.terms().has(Term.LISTED));
   }
 
   public Group withTitle(String next) {
-    return new Group(kind, next, takesResponses);
+    return new Group(kind, next, takesResponses, isListed);
   }
 
   /**

@@ -25,7 +25,10 @@ public record GroupOp(
   /** Leaves out the terms of a create or set_title that decide nothing, since they may be large. */
   public static GroupOp withoutPicture(MemberOp op) {
     boolean hasTitle = op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
-    Terms deciding = op.terms().has(Term.RESPONSES) ? Terms.NONE.with(Term.RESPONSES) : Terms.NONE;
+    Terms deciding = Terms.NONE;
+    for (Term term : List.of(Term.LISTED, Term.RESPONSES)) {
+      deciding = op.terms().has(term) ? deciding.with(term) : deciding;
+    }
     return of(op, hasTitle ? deciding : op.terms());
   }
 

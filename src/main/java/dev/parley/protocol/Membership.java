@@ -85,6 +85,11 @@ public record Membership(List<Grant> grants) {
    * with an early stamp leaves no gap between two memberships.
    */
   public long removedAt() {
+    return departures().stream().mapToLong(Grant::until).max().orElse(0);
+  }
+
+  /** The grants that a leave or a removal has ended, as opposed to a demotion. */
+  public List<Grant> departures() {
     Set<Long> asMember =
         grants.stream()
             .filter(grant -> !grant.isAdmin())
@@ -92,9 +97,7 @@ public record Membership(List<Grant> grants) {
             .collect(Collectors.toSet());
     return grants.stream()
         .filter(grant -> !grant.isOpen() && !(grant.isAdmin() && asMember.contains(grant.until())))
-        .mapToLong(Grant::until)
-        .max()
-        .orElse(0);
+        .toList();
   }
 
   /** The time at which the unbroken membership began, 0 for a non-member. */

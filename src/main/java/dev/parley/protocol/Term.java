@@ -8,7 +8,10 @@ public enum Term {
   USES(2, 4),
   /** Of an invitation: it lets nodes in, not people. */
   FOR_NODES(3, 0),
-  /** Of an invitation that a node signed: the key whose successor it is for. */
+  /**
+   * For whom a node signed an op: the key whose successor an invitation is for, or the member who
+   * asked for a listed group.
+   */
   INVITER(4, Address.LENGTH),
   /** Of an invitation in the roster: the lost key whose owner it is for. */
   REPLACES(5, Address.LENGTH),
@@ -26,14 +29,20 @@ public enum Term {
   HISTORY(11, 1),
   /** Of an invitation in the roster: its author will make the newcomer an admin. */
   ADMIN(12, 0),
+  /** Of a create that a node signed: everybody in its network may join. */
+  LISTED(13, 0),
   /** Of a channel's create: nodes take the messages of all members, such as reactions. */
   RESPONSES(14, 0),
+  /** Of an invitation in the roster: who joins by it waits until an admin adds them. */
+  APPROVAL(15, 0),
 
   // Of a configure: see NetworkSettings.
   MESSAGE_DAYS(16, 8),
   FILE_DAYS(17, 8),
   QUOTA(18, 8),
   LARGEST_FILE(19, 8),
+  /** Of a configure: the listed groups that clients join without being asked. */
+  EVERYONE(21, Hash.LENGTH),
 
   /** Of a purge: message ids. */
   RECORDS(32, Hash.LENGTH),

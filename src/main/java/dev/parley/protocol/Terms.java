@@ -34,6 +34,11 @@ public record Terms(Bytes bytes) {
     return value(term) != null;
   }
 
+  /** Whether the term is there, with any length. An empty list is there too. */
+  public boolean mentions(Term term) {
+    return items(bytes).containsKey(term.type());
+  }
+
   /** An unsigned number. One above {@link Long#MAX_VALUE} reads as that. */
   public OptionalLong number(Term term) {
     byte[] value = value(term);

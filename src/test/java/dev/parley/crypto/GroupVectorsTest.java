@@ -84,7 +84,10 @@ class GroupVectorsTest {
       assertThat(state.group())
           .isEqualTo(
               new Group(
-                  ChatKind.of(group.get("kind").asInt()), result.get("title").asText(), false));
+                  ChatKind.of(group.get("kind").asInt()),
+                  result.get("title").asText(),
+                  false,
+                  false));
       assertThat(state.heads()).extracting(Hash::toHex).isEqualTo(texts(result.get("heads")));
       assertThat(state.counting())
           .extracting(Hash::toHex)

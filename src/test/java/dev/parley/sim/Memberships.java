@@ -58,7 +58,7 @@ final class Memberships {
     return text.toString();
   }
 
-  private static TreeMap<Address, Membership> members(GroupState state) {
+  static TreeMap<Address, Membership> members(GroupState state) {
     TreeMap<Address, Membership> members = new TreeMap<>(state.users());
     members.values().removeIf(user -> !user.isMember() || isOut(user, state));
     return members;

@@ -24,6 +24,8 @@ final class SimAdmins {
 
   private static final int MOST_PAUSE_MILLIS = 2_500;
 
+  final SimListedGroups listed;
+
   private final World world;
   private final Random random;
   private final SimRoster roster;
@@ -40,6 +42,7 @@ final class SimAdmins {
     this.roster = roster;
     this.users = users;
     this.strangers = new SimStrangers(world);
+    this.listed = new SimListedGroups(world, roster, users);
     this.links = new SimLinks(world, roster, users);
   }
 
@@ -73,6 +76,7 @@ final class SimAdmins {
       appoint(machine);
       return;
     }
+    listed.act(machine, anyAdmin().user());
     switch (random.nextInt(links.isEmpty() ? 14 : 21)) {
       case 0 -> links.makeAsAdmin(machine, anyAdmin());
       case 1 -> links.makeAsNode(machine);

@@ -281,7 +281,8 @@ public final class Simulation {
     return world.honestUp().size() == world.honest().size()
         && world.honest().stream().noneMatch(machine -> machine.store().isPurging())
         && world.honest().stream().map(this::digests).distinct().count() == 1
-        && world.honest().stream().noneMatch(this::holdsDisappeared);
+        && world.honest().stream().noneMatch(this::holdsDisappeared)
+        && (!isPrivate || admins.listed.areSettled());
   }
 
   private boolean holdsDisappeared(SimMachine machine) {
@@ -331,6 +332,7 @@ public final class Simulation {
       machine.ledger().check(first.store(), first.toString(), cutoffs, purged);
       if (isPrivate) {
         oracle.check(machine, first, world.chronicle);
+        admins.listed.check(machine);
       }
     }
   }

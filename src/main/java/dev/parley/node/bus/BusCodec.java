@@ -55,6 +55,8 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           GroupOpsPage.class,
           Invitation.Page.class,
           Invitation.Offer.class,
+          ListedGroup.Page.class,
+          ListedGroup.Upkeep.class,
           RosterSummary.class,
           RosterQuery.Ops.class,
           Standing.Page.class,

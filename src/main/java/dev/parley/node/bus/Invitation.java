@@ -29,6 +29,7 @@ public record Invitation(
     int used,
     boolean forNodes,
     boolean forAdmin,
+    boolean needsApproval,
     Hash group,
     State state,
     long ended,

@@ -19,6 +19,9 @@ public sealed interface Query
         Query.GroupOps,
         Query.Invitations,
         Query.InvitationOf,
+        Query.ListedGroups,
+        Query.ListedGroupOf,
+        Query.UpkeepOf,
         Query.CurrentRoster,
         Query.StandingsOf,
         Query.StoredBy,
@@ -99,6 +102,23 @@ public sealed interface Query
    * @param group the first 16 or more bytes of a group's id; null to look in the roster only
    */
   record InvitationOf(Address key, Bytes group) implements Query {}
+
+  /**
+   * The listed groups by id, answered by {@link ListedGroup.Page}.
+   *
+   * @param after the last id of an earlier page, null for the first
+   */
+  record ListedGroups(Address reader, int limit, Hash after) implements Query {}
+
+  /** One listed group, answered by a {@link ListedGroup.Page} that is empty if there is none. */
+  record ListedGroupOf(Address reader, Hash chat) implements Query {}
+
+  /**
+   * What a node must change in its listed groups, answered by {@link ListedGroup.Upkeep}.
+   *
+   * @param chats null for all; those that it does not maintain are skipped
+   */
+  record UpkeepOf(Address node, List<Hash> chats) implements Query {}
 
   /** The roster of the node's network, answered by {@link RosterSummary}. */
   record CurrentRoster() implements Query {}

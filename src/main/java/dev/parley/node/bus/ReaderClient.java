@@ -89,6 +89,20 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<ListedGroup.Page> listedGroups(Query.ListedGroups query) {
+    return ask(query);
+  }
+
+  /** Null if there is no such listed group. */
+  public Future<ListedGroup> listedGroup(Query.ListedGroupOf query) {
+    return this.<ListedGroup.Page>ask(query)
+        .map(page -> page.groups().isEmpty() ? null : page.groups().get(0));
+  }
+
+  public Future<ListedGroup.Upkeep> upkeep(Query.UpkeepOf query) {
+    return ask(query);
+  }
+
   public Future<Query.Arrivals.Page> arrivals(Query.Arrivals query) {
     return ask(query);
   }

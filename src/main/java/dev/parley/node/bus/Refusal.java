@@ -31,6 +31,12 @@ public enum Refusal {
   NEWCOMER_REMOVED,
   /** With one more member, the group's messages could not be encrypted. */
   GROUP_FULL,
+  /** So many people wait for approval that a link with approval takes no more. */
+  TOO_MANY_WAITING,
+  /** The member has joined this listed group too often in a day. */
+  TOO_MANY_JOINS,
+  /** The member has asked for too many listed groups in a day. */
+  TOO_MANY_GROUPS,
   /** The member has too many live invitations, or has asked for too many in a day. */
   TOO_MANY_INVITATIONS,
   /** The successor is or was in the roster, or the key to replace is still in it. */

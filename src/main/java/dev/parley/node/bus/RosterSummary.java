@@ -15,6 +15,7 @@ import java.util.List;
  *     may be wrong now
  * @param root the address of the root key; null while the node lacks the roster's create
  * @param people how many members and admins there are, without the root key
+ * @param waiting those who wait for approval. They do not count as people
  */
 public record RosterSummary(
     Hash id,
@@ -23,12 +24,13 @@ public record RosterSummary(
     String name,
     Address root,
     int people,
+    List<Address> waiting,
     NetworkSettings settings,
     List<Node> nodes) {
 
   /** What a node has that is not private. */
   public static final RosterSummary NONE =
-      new RosterSummary(null, 0, 0, "", null, 0, NetworkSettings.DEFAULTS, List.of());
+      new RosterSummary(null, 0, 0, "", null, 0, List.of(), NetworkSettings.DEFAULTS, List.of());
 
   /**
    * A node of the network.
@@ -38,6 +40,7 @@ public record RosterSummary(
   public record Node(Address address, Hash add) {}
 
   public RosterSummary {
+    waiting = List.copyOf(waiting);
     nodes = List.copyOf(nodes);
   }
 

@@ -7,6 +7,8 @@ import java.util.Locale;
 public enum Standing {
   ADMIN,
   MEMBER,
+  /** It has joined by a link with approval, and no admin has added it yet. */
+  WAITING,
   NODE,
   /**
    * It has an add that counts, but none of these roles now, or it is locked out. The keys of links

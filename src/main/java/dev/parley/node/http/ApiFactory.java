@@ -43,6 +43,7 @@ import dev.parley.node.http.network.GuestMailboxes;
 import dev.parley.node.http.network.GuestsApi;
 import dev.parley.node.http.network.InvitationsApi;
 import dev.parley.node.http.network.JoinApi;
+import dev.parley.node.http.network.ListedGroupsApi;
 import dev.parley.node.http.network.Members;
 import dev.parley.node.http.network.NetworkApi;
 import dev.parley.node.http.network.NodeDirectory;
@@ -406,6 +407,8 @@ final class ApiFactory {
         .addTo(actions);
     if (isPrivate) {
       new NetworkApi(authenticator, reader, nodes).addTo(actions);
+      new ListedGroupsApi(authenticator, reader, ops, entranceOptions.key(), node.id(), clock)
+          .addTo(actions);
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
     }

@@ -68,7 +68,7 @@ final class AdminLinks {
   }
 
   private Future<Void> renew(URI url) {
-    return RootOps.load(node, network)
+    return OpWriter.ofRoot(node, network)
         .compose(
             root -> {
               if (root == null) {
@@ -107,11 +107,11 @@ final class AdminLinks {
   }
 
   private Future<Void> appointAll() {
-    return RootOps.load(node, network)
+    return OpWriter.ofRoot(node, network)
         .compose(root -> root == null ? Future.succeededFuture() : appointAll(root));
   }
 
-  private Future<Void> appointAll(RootOps root) {
+  private Future<Void> appointAll(OpWriter root) {
     return reader
         .rosterOps(new RosterQuery.JoinsOfNewAdmins())
         .compose(
@@ -130,7 +130,7 @@ final class AdminLinks {
     return done;
   }
 
-  private Future<Void> revokeFirst(RootOps root) {
+  private Future<Void> revokeFirst(OpWriter root) {
     if (file.firstLink() == null) {
       return Future.succeededFuture();
     }
@@ -144,7 +144,7 @@ final class AdminLinks {
                     : root.revoke(first.address(), joins -> {}));
   }
 
-  private Future<Void> create(RootOps root, URI url) {
+  private Future<Void> create(OpWriter root, URI url) {
     JoinLink created = JoinLink.random(url, JoinLink.Form.NETWORK, network, new SecureRandom());
     Terms terms =
         Terms.NONE
@@ -158,14 +158,14 @@ final class AdminLinks {
         .compose(added -> publish(created));
   }
 
-  private Future<?> appoint(RootOps root, Address newcomer) {
+  private Future<?> appoint(OpWriter root, Address newcomer) {
     return root.add(newcomer, Role.ADMIN, Terms.NONE)
         .onSuccess(
             added -> LOG.info("{} has joined by a link for admins, and is one now", newcomer));
   }
 
   /** Ends the first link if the network has an admin, in whatever way. */
-  private Future<Void> endFirst(RootOps root) {
+  private Future<Void> endFirst(OpWriter root) {
     if (!file.awaitsAdmin()) {
       return Future.succeededFuture();
     }

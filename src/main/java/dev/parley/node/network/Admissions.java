@@ -39,7 +39,7 @@ final class Admissions {
     if (standing == Standing.NODE) {
       throw new IllegalArgumentException(user + " is a node of the network, not a user");
     }
-    return RootOps.load(node, network)
+    return OpWriter.ofRoot(node, network)
         .compose(
             root -> {
               if (root == null) {

@@ -43,11 +43,11 @@ final class EndedLinks {
 
   /** Does nothing without the root key. */
   Future<Void> revoke() {
-    return RootOps.load(node, network)
+    return OpWriter.ofRoot(node, network)
         .compose(root -> root == null ? Future.succeededFuture() : revokeIfInSync(root));
   }
 
-  private Future<Void> revokeIfInSync(RootOps root) {
+  private Future<Void> revokeIfInSync(OpWriter root) {
     return reader
         .roster()
         .compose(
@@ -60,7 +60,7 @@ final class EndedLinks {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 
-  private Future<Void> revoke(RootOps root, Address after) {
+  private Future<Void> revoke(OpWriter root, Address after) {
     return reader
         .invitations(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(
@@ -81,7 +81,7 @@ final class EndedLinks {
   /**
    * Very many joins may be a flood through a hostile node. An admin should look before they stay.
    */
-  private Future<Void> revokeWithinBudget(RootOps root, Invitation link) {
+  private Future<Void> revokeWithinBudget(OpWriter root, Invitation link) {
     return root.revoke(link.address(), joins -> budget.spend(joins, node.clock().millis()))
         .recover(
             failure ->

@@ -1,7 +1,8 @@
 package dev.parley.node.network;
 
 import dev.parley.client.Author;
-import dev.parley.crypto.Signatures;
+import dev.parley.client.Change;
+import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.network.NetworkFile.Stage;
 import dev.parley.protocol.Access;
@@ -11,45 +12,57 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** Signs the first two ops of a roster. */
+/** Signs the first ops of a network: its roster with this node, and a group for everyone. */
 final class Founding {
 
-  /** A root key creates one group only, so the id is unique without a random nonce. */
+  /** Each key creates one chat in this way, so the id is unique without a random nonce. */
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private Founding() {}
 
   /**
-   * The file of a new network. Its ops are stamped already, so each start can store the same two
+   * The file of a new network. Its ops are stamped already, so each start can store the same ones
    * again: after a crash, and after the database was lost.
+   *
+   * @param key the node's own
    */
-  static NetworkFile of(SigningKey root, NodeId node, String name, long nowMs) {
+  static NetworkFile of(
+      SigningKey root, SigningKey key, NodeId node, MembershipOptions options, long nowMs) {
     Author author = new Author(root, SigningString.PLAIN, node);
     MemberOp create =
-        author.record(nowMs, signed -> MemberOp.create(ChatKind.NETWORK, NONCE, name, signed));
-    MemberOp add =
         author.record(
             nowMs,
-            signed ->
-                MemberOp.of(
-                    create.chat(),
-                    Signatures.addressOf(node),
-                    OpType.ADD,
-                    Role.NODE,
-                    ChatKind.NETWORK,
-                    Bytes.EMPTY,
-                    "",
-                    List.of(create.key()),
-                    signed));
+            signed -> MemberOp.create(ChatKind.NETWORK, NONCE, options.networkName(), signed));
+    MemberOp add = after(create, author, Change.add(key.address(), Role.NODE));
+    List<MemberOp> ops = new ArrayList<>(List.of(create, add));
+    if (!options.firstGroup().isEmpty()) {
+      ListedGroupOps.Draft draft =
+          new ListedGroupOps.Draft(
+              ChatKind.GROUP, NONCE, options.firstGroup(), Terms.NONE.with(Term.HISTORY, 1));
+      List<MemberOp> group = new ListedGroupOps(node).create(key, draft, null, nowMs);
+      ops.add(
+          after(
+              add, author, Change.configure(Terms.NONE.with(Term.EVERYONE, group.get(0).chat()))));
+      ops.addAll(group);
+    }
     return new NetworkFile(
         new NodeMembership(Access.PRIVATE, create.chat(), List.of()),
-        List.of(create.stamped(Hlc.of(nowMs, 0)), add.stamped(Hlc.of(nowMs, 1))),
+        IntStream.range(0, ops.size()).mapToObj(i -> ops.get(i).stamped(Hlc.of(nowMs, i))).toList(),
         null,
         Stage.AWAITING_ADMIN);
+  }
+
+  private static MemberOp after(MemberOp prev, Author root, Change change) {
+    return root.record(
+        prev.signed().originTs(),
+        signed -> change.toOp(prev.chat(), ChatKind.NETWORK, List.of(prev.key()), signed));
   }
 }

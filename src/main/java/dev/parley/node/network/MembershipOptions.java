@@ -12,22 +12,23 @@ import java.net.URI;
  * @param url where people reach the node; null for the address of its listener
  * @param nodeName the node's name in the list of nodes; may be empty
  * @param networkName the name of the network, if this node founds one
+ * @param firstGroup the title of the group for everyone that it then creates; empty for none
  */
 public record MembershipOptions(
-    Access access, JoinLink join, URI url, String nodeName, String networkName) {
+    Access access, JoinLink join, URI url, String nodeName, String networkName, String firstGroup) {
 
   public static final MembershipOptions DEFAULT =
-      new MembershipOptions(null, null, null, "", "Parley");
+      new MembershipOptions(null, null, null, "", "Parley", "General");
 
   public MembershipOptions withAccess(Access access) {
-    return new MembershipOptions(access, join, url, nodeName, networkName);
+    return new MembershipOptions(access, join, url, nodeName, networkName, firstGroup);
   }
 
   public MembershipOptions withJoin(JoinLink join) {
-    return new MembershipOptions(access, join, url, nodeName, networkName);
+    return new MembershipOptions(access, join, url, nodeName, networkName, firstGroup);
   }
 
   public MembershipOptions withUrl(URI url) {
-    return new MembershipOptions(access, join, url, nodeName, networkName);
+    return new MembershipOptions(access, join, url, nodeName, networkName, firstGroup);
   }
 }

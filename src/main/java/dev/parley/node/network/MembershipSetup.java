@@ -40,7 +40,7 @@ public final class MembershipSetup {
    */
   public Future<NetworkFile> run(Exposure exposure, SigningKey key) {
     return node.vertx()
-        .executeBlocking(() -> decide(exposure))
+        .executeBlocking(() -> decide(exposure, key))
         .compose(
             file ->
                 options.join() == null
@@ -48,7 +48,7 @@ public final class MembershipSetup {
                     : new NodeJoin(node, key, options.join()).run(file));
   }
 
-  private NetworkFile decide(Exposure exposure) {
+  private NetworkFile decide(Exposure exposure, SigningKey key) {
     NetworkFile saved = NetworkFile.read(node.data());
     requireSameNetwork(saved.membership().network());
     Access remembered = saved.membership().access();
@@ -77,7 +77,7 @@ public final class MembershipSetup {
       open.write(node.data());
       return open;
     }
-    return found(exposure, hasRecords);
+    return found(exposure, key, hasRecords);
   }
 
   private NetworkFile resume(NetworkFile saved) {
@@ -98,9 +98,9 @@ public final class MembershipSetup {
     }
   }
 
-  private NetworkFile found(Exposure exposure, boolean hasRecords) {
+  private NetworkFile found(Exposure exposure, SigningKey key, boolean hasRecords) {
     SigningKey root = SigningKey.random();
-    NetworkFile file = Founding.of(root, node.id(), options.networkName(), node.clock().millis());
+    NetworkFile file = Founding.of(root, key, node.id(), options, node.clock().millis());
     try {
       RootKeyFile.prepare(node.data(), root);
       file.write(node.data());

@@ -1,7 +1,9 @@
 package dev.parley.node.network;
 
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.RosterWatch;
 import dev.parley.node.bus.Submission.Source;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs beside the store. It tells the node's other processes who may use the node, and does what
- * needs the root key. {@link MembershipClient} talks to it.
+ * needs the root key or the node's own. {@link MembershipClient} talks to it.
  */
 public final class MembershipVerticle extends VerticleBase {
 
@@ -26,12 +28,18 @@ public final class MembershipVerticle extends VerticleBase {
 
   private final ThisNode node;
   private final NetworkFile file;
+  private final SigningKey key;
   private final AdminLinks adminLinks;
   private final Admissions admissions;
   private RetiredAdmins retiredAdmins;
+  private ListedGroupUpkeep upkeep;
   private RosterWatch watch;
 
-  public MembershipVerticle(ThisNode node, NetworkFile file) {
+  /**
+   * @param key the node's own
+   */
+  public MembershipVerticle(ThisNode node, NetworkFile file, SigningKey key) {
+    this.key = key;
     this.node = node;
     this.file = file;
     this.adminLinks = new AdminLinks(node, file);
@@ -42,10 +50,14 @@ public final class MembershipVerticle extends VerticleBase {
   public Future<?> start() {
     if (file.membership().isPrivate()) {
       retiredAdmins = new RetiredAdmins(node, file.membership().network());
+      upkeep = new ListedGroupUpkeep(node, file.membership().network(), key);
       watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
     }
-    return storeFounding().onSuccess(stored -> appointAdmins()).compose(stored -> listen());
+    return storeFounding()
+        .onSuccess(stored -> appointAdmins())
+        .compose(stored -> listen())
+        .compose(listening -> upkeep == null ? Future.succeededFuture() : upkeep.start());
   }
 
   @Override
@@ -55,6 +67,7 @@ public final class MembershipVerticle extends VerticleBase {
 
   private void rosterChanged(RosterSummary roster) {
     retiredAdmins.check();
+    upkeep.rosterChanged(roster);
     appointAdmins();
   }
 
@@ -88,7 +101,8 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   private Outcome accepted(Outcome outcome) {
-    if (outcome.refusal() != null) {
+    // An admin may have purged the first group.
+    if (outcome.refusal() != null && outcome.refusal() != Refusal.PURGED) {
       throw new IllegalStateException("the store refused them; check the clock");
     }
     return outcome;

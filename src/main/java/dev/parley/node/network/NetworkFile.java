@@ -23,7 +23,8 @@ import java.util.List;
  * The file {@code network.json}: what a data directory remembers about who may use its node. A
  * local node has none. Methods block on the disk.
  *
- * @param founding the roster's create and the add of this node; empty unless it is the founder
+ * @param founding the first ops of the roster and of the first group; empty unless this node is the
+ *     founder
  * @param firstLink the address of the newest first link; null if there is none
  * @param stage how far founding or joining has come
  */

@@ -1,8 +1,10 @@
 package dev.parley.node.network;
 
+import dev.parley.client.Change;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
 import java.util.List;
 import org.slf4j.Logger;
@@ -53,11 +55,12 @@ final class RetiredAdmins {
   }
 
   private Future<Void> end(List<Hash> leaves) {
-    return RootOps.load(node, network)
+    return OpWriter.ofRoot(node, network)
         .compose(
             root ->
                 root == null
                     ? Future.succeededFuture()
-                    : root.confirmHeads().onSuccess(done -> confirmed = leaves));
+                    : root.make(Change.configure(Terms.NONE))
+                        .onSuccess(done -> confirmed = leaves));
   }
 }

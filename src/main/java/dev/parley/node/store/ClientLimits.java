@@ -4,6 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.Standing;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.db.StoreOptions;
@@ -22,6 +23,7 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.Pieces;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
 import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
@@ -44,6 +46,9 @@ final class ClientLimits {
   /** The same for anybody's ops in the groups of a private node: about 9 000, or 900 pictures. */
   private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
 
+  /** How many listed groups a member who is no admin may ask for in a day. */
+  private static final int MAX_LISTED_GROUPS_A_DAY = 3;
+
   /** An op also pays for each row that the writer scans for it, even if it is refused. */
   private static final int BYTES_A_ROW = 10;
 
@@ -65,6 +70,10 @@ final class ClientLimits {
       new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
   private final TokenBuckets<OpAllowance> opAllowances =
       new TokenBuckets<>(MAX_OP_BYTES_A_DAY / DAY_SECONDS, MAX_OP_BYTES_A_DAY, MAX_USERS);
+
+  /** A token is a second, so a full bucket is a day. */
+  private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
+
   private boolean isDiskLow;
 
   /** The earlier keys of users, as of a version of the roster. */
@@ -102,6 +111,9 @@ final class ClientLimits {
    */
   Refusal check(SignedRecord record, Address sender) throws RocksDBException {
     RosterSummary network = roster.current();
+    if (record instanceof MemberOp op && sender == null && network.node(op.author()) != null) {
+      return ofOwnOp(op);
+    }
     long fileBytes = 0;
     if (record instanceof FileRecord file) {
       FileRecord first = files.first(file.ref(), batch);
@@ -140,6 +152,16 @@ final class ClientLimits {
     return allowances.tryTake(sender == null ? payer : sender, bytes, clock.nowMs())
         ? null
         : Refusal.TOO_FAST_ABOVE_QUOTA;
+  }
+
+  /** No member may use up what the node needs to maintain its listed groups. */
+  private Refusal ofOwnOp(MemberOp op) {
+    Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
+    boolean isAllowed =
+        founder == null
+            || rosterRows.standing(founder) == Standing.ADMIN
+            || listedGroups.tryTake(founder, DAY_SECONDS / MAX_LISTED_GROUPS_A_DAY, clock.nowMs());
+    return isAllowed ? null : Refusal.TOO_MANY_GROUPS;
   }
 
   /** Call it after a client's op was applied or refused. The sender is as in {@link #check}. */

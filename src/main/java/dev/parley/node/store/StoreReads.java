@@ -14,6 +14,7 @@ import dev.parley.node.bus.StoreStats;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.group.Invitations;
+import dev.parley.node.store.group.ListedGroups;
 import dev.parley.node.store.group.RosterHistory;
 import dev.parley.node.store.group.RosterTracker;
 import dev.parley.node.store.inbox.InboxReads;
@@ -76,6 +77,7 @@ public final class StoreReads {
   private final RosterRows rosterRows;
   private final RosterHistory rosterHistory;
   private final Invitations invitations;
+  private final ListedGroups listedGroups;
   private final ReadPositions positions;
   private final MessageReads messages;
   private final FileReads files;
@@ -104,6 +106,7 @@ public final class StoreReads {
     rosterRows = new RosterRows(database);
     rosterHistory = new RosterHistory(database);
     invitations = new Invitations(groups, roster, nowMs);
+    listedGroups = new ListedGroups(database, purged::takesChat, nowMs);
     storage = new StorageReads(database);
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
@@ -141,6 +144,12 @@ public final class StoreReads {
       return invitations.page(asked);
     } else if (query instanceof Query.InvitationOf asked) {
       return invitations.offer(asked);
+    } else if (query instanceof Query.ListedGroups asked) {
+      return listedGroups.page(asked);
+    } else if (query instanceof Query.ListedGroupOf asked) {
+      return listedGroups.one(asked);
+    } else if (query instanceof Query.UpkeepOf asked) {
+      return listedGroups.upkeep(asked);
     } else if (query instanceof Query.CurrentRoster) {
       return roster.current();
     } else if (query instanceof Query.StandingsOf asked) {
@@ -263,7 +272,7 @@ public final class StoreReads {
         last = user;
         byte[] value = rows.value();
         if (MemberRow.isMember(value)
-            && !(chat.equals(rosterRows.id()) && rosterRows.retired().isLockedOut(user))) {
+            && (!chat.equals(rosterRows.id()) || rosterRows.standing(user).isPerson())) {
           page.put(user, MemberRow.decode(value));
         } else {
           former++;

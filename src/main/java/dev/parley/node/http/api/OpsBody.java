@@ -117,7 +117,7 @@ public final class OpsBody {
     }
   }
 
-  private static Terms terms(JsonReader in) {
+  public static Terms terms(JsonReader in) {
     try {
       return new Terms(in.base64(Limits.TITLE_TERMS_BYTES));
     } catch (Malformed malformed) {
@@ -125,7 +125,7 @@ public final class OpsBody {
     }
   }
 
-  private static Bytes nonce(JsonReader in) {
+  public static Bytes nonce(JsonReader in) {
     String hex = in.string();
     if (hex.length() == 2 * Limits.NONCE_BYTES) {
       try {

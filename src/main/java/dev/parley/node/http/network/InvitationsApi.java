@@ -132,6 +132,7 @@ public final class InvitationsApi {
     json.object().field("chat_id", to.chat()).field("kind", to.kind().toString());
     json.field("title", to.title()).field("members", to.members());
     json.field("op_id", link.op()).field("for_nodes", link.forNodes());
+    json.field("approval", link.needsApproval());
     limit(json.name("expires"), link.expires()).end();
   }
 
@@ -161,7 +162,8 @@ public final class InvitationsApi {
     json.field("author", link.author()).field("maker", link.maker());
     limit(json.field("created", link.created()).name("expires"), link.expires());
     limit(json.name("uses"), link.uses()).field("used", link.used());
-    json.field("for_nodes", link.forNodes()).field("admin", link.forAdmin()).name("group");
+    json.field("for_nodes", link.forNodes()).field("admin", link.forAdmin());
+    json.field("approval", link.needsApproval()).name("group");
     (link.group() == null ? json.nullValue() : json.hex(link.group()))
         .field("state", link.state().toString());
     json.name("ended");

@@ -115,8 +115,11 @@ public final class JoinApi {
               call.then(
                   body.roster() == null ? Future.succeededFuture() : listener.joined(),
                   told -> joinGroup());
-            } else if (standing == Standing.NODE && body.group() == null) {
+            } else if (body.group() == null
+                && (standing == Standing.NODE || standing == Standing.WAITING)) {
               answer();
+            } else if (standing == Standing.WAITING) {
+              throw PrivateEntrance.waiting();
             } else {
               refuseOutsider(standing);
             }

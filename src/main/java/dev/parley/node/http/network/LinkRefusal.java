@@ -17,6 +17,7 @@ enum LinkRefusal {
   INVITER_LEFT(Refusal.INVITER_LEFT),
   REMOVED(Refusal.NEWCOMER_REMOVED),
   GROUP_FULL(Refusal.GROUP_FULL),
+  TOO_MANY_WAITING(Refusal.TOO_MANY_WAITING),
   MEMBERS_ONLY(null);
 
   private final Refusal refusal;

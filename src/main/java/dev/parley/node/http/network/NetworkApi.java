@@ -37,7 +37,14 @@ public final class NetworkApi {
   public static void addAbsentTo(
       Map<Endpoint, Consumer<HttpCall>> actions, Authenticator authenticator) {
     for (Endpoint endpoint :
-        List.of(Endpoint.NETWORK, Endpoint.SUCCESSORS, Endpoint.SUCCEED, Endpoint.GUESTS)) {
+        List.of(
+            Endpoint.NETWORK,
+            Endpoint.SUCCESSORS,
+            Endpoint.SUCCEED,
+            Endpoint.GUESTS,
+            Endpoint.LISTED_GROUPS,
+            Endpoint.CREATE_LISTED,
+            Endpoint.JOIN_LISTED)) {
       actions.put(
           endpoint,
           call -> {
@@ -69,6 +76,9 @@ public final class NetworkApi {
     JsonWriter json = new JsonWriter(512 + 384 * roster.nodes().size()).object();
     json.field("id", roster.id()).field("name", roster.name());
     json.field("root", roster.root()).field("people", roster.people());
+    json.name("waiting").array();
+    roster.waiting().forEach(json::address);
+    json.endArray();
     NetworkSettings settings = roster.settings();
     json.name("settings").object().field("message_days", settings.messageDays());
     json.field("file_days", settings.fileDays()).field("quota", settings.quota());

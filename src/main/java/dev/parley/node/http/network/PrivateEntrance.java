@@ -168,8 +168,23 @@ public final class PrivateEntrance implements Entrance {
     if (checksLink) {
       endpoint.accept(call);
     } else if (!members.hasNode() || !guests.serve(call)) {
-      refuseOutsider(call);
+      admitIfWaiting(call, endpoint);
     }
+  }
+
+  /** Who waits for approval may publish a name, so that the admins see who asks. */
+  private void admitIfWaiting(HttpCall call, Consumer<HttpCall> endpoint) {
+    call.then(
+        reader.standings(List.of(call.credentials().user())),
+        found -> {
+          if (found.get(0) != Standing.WAITING) {
+            refuseOutsider(call);
+          } else if (call.endpoint() == Endpoint.PUBLISH_IDENTITY && members.hasNode()) {
+            endpoint.accept(call);
+          } else {
+            throw waiting();
+          }
+        });
   }
 
   /** The holder of a key that was in learns why it is refused. The signature has been verified. */
@@ -194,6 +209,12 @@ public final class PrivateEntrance implements Entrance {
   static HttpError notInvited() {
     return HttpError.because(
         ErrorCode.NOT_INVITED, "you are not in this network: ask one of its admins");
+  }
+
+  static HttpError waiting() {
+    return HttpError.because(
+            ErrorCode.NOT_INVITED, "you have asked to join, and no admin has approved that yet")
+        .withReason("waiting");
   }
 
   static HttpError nodeRemoved() {

@@ -48,6 +48,9 @@ public enum Endpoint {
   STORAGE(HttpMethod.GET, "/network/storage", Access.REQUEST, "limit", "standing"),
   UNUSED_GROUPS(
       HttpMethod.GET, "/network/unused-groups/{address}", Access.REQUEST, "limit", "after"),
+  LISTED_GROUPS(HttpMethod.GET, "/network/groups", Access.REQUEST, "limit", "after"),
+  CREATE_LISTED(HttpMethod.POST, "/network/groups", Access.REQUEST),
+  JOIN_LISTED(HttpMethod.POST, "/network/groups/{chat_id}/join", Access.REQUEST, "wait"),
   SUCCESSORS(HttpMethod.GET, "/network/successors", Access.REQUEST, "limit", "after"),
   SUCCEED(HttpMethod.POST, "/network/successors", Access.REQUEST),
   INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group"),
@@ -158,7 +161,7 @@ public enum Endpoint {
   }
 
   public boolean storesRecords() {
-    return query.contains("wait") || this == HAND_BACK;
+    return query.contains("wait") || this == HAND_BACK || this == CREATE_LISTED;
   }
 
   public boolean isHealth() {

@@ -160,6 +160,21 @@ public final class HttpError extends RuntimeException {
               ErrorCode.INVITATION_ENDED,
               "you were removed, or have left: ask an admin to add you again");
       case GROUP_FULL -> because(ErrorCode.GROUP_FULL, "the group has too many members for a link");
+      case TOO_MANY_WAITING ->
+          because(
+              ErrorCode.INVITATION_ENDED,
+              "too many people wait for approval: try again when an admin has answered them");
+      case TOO_MANY_JOINS ->
+          new HttpError(
+                  ErrorCode.RATE_LIMITED, null, "you have joined this group too often today", 3_600)
+              .withReason("daily_limit");
+      case TOO_MANY_GROUPS ->
+          new HttpError(
+                  ErrorCode.RATE_LIMITED,
+                  null,
+                  "you have created too many listed groups today",
+                  3_600)
+              .withReason("daily_limit");
       case TOO_MANY_INVITATIONS ->
           because(
               ErrorCode.TOO_MANY_INVITATIONS,

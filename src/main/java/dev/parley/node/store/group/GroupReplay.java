@@ -181,7 +181,7 @@ public final class GroupReplay {
     }
     byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
     deleteObsolete(GroupKeys.PLACE, end);
-    deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.REPLACED + 1)));
+    deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.APPROVAL + 1)));
     if (deletionBytes < 0) {
       changes.add(new Change(Column.REPLAYS, chat.view(), new byte[0]));
       return;

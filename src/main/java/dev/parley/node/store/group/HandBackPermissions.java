@@ -64,16 +64,21 @@ public final class HandBackPermissions {
 
   /**
    * An admin may bring the ops of somebody who has since left the network. Without them, no later
-   * op of the group would have its past.
+   * op of the group would have its past. A node is the author of ops in its listed groups.
    */
   private boolean isAuthorAdmitted(MemberOp op) {
-    return isInNetwork(op.author()) || !op.chat().equals(roster.id()) && isCallerAdmin(op.chat());
+    return isInNetwork(op.author())
+        || !op.chat().equals(roster.id())
+            && (roster.standing(op.author()) == Standing.NODE || isCallerAdmin(op.chat()));
   }
 
   /** Why a create is refused; null if it is not. A second one could displace the first. */
   public Refusal ofCreate(MemberOp create) {
     if (rows.row(create.chat()) != null) {
       return Refusal.EXISTS;
+    }
+    if (!ListedRules.mayCreate(roster, GroupOp.of(create))) {
+      return Refusal.INVALID;
     }
     return isAuthorAdmitted(create) ? null : Refusal.NOT_ADMIN;
   }
@@ -210,7 +215,7 @@ public final class HandBackPermissions {
     GroupOp it = GroupOp.of(op);
     if (op.role().isLimited()) {
       return rows.limited(op.chat(), op.author())
-          .filter(add -> add.isOpen() && add.isRemovedBy(it))
+          .filter(add -> add.isOpen() && add.isRemovedBy(it) && !rows.group(op.chat()).isListed())
           .map(LimitedAdd::id);
     }
     return Stream.ofNullable(rows.member(op.chat(), op.author()).membership())

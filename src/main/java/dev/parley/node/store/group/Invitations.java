@@ -168,7 +168,11 @@ public final class Invitations {
   public Invitation.Offer offer(Query.InvitationOf asked) {
     Hash network = roster.current().id();
     Hash group = asked.group() == null ? null : rows.groupStartingWith(asked.group());
-    boolean isGroup = group != null && rows.group(group).kind() != ChatKind.NETWORK;
+    // Anybody can compute the key of a listed group's link, so that key opens nothing here.
+    boolean isGroup =
+        group != null
+            && rows.group(group).kind() != ChatKind.NETWORK
+            && !rows.group(group).isListed();
     return new Invitation.Offer(
         network == null ? null : destination(network, asked.key()),
         isGroup ? destination(group, asked.key()) : null);
@@ -206,6 +210,7 @@ public final class Invitations {
         add.used(),
         add.forNodes(),
         op != null && op.terms().has(Term.ADMIN),
+        op != null && op.terms().has(Term.APPROVAL),
         add.group(),
         status.state(),
         status.sinceMs(),

@@ -3,6 +3,7 @@ package dev.parley.node.store.group;
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Standing;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
@@ -47,12 +48,13 @@ final class LimitedPermissions {
   /** Whether so many newcomers may still join by links. */
   static boolean hasRoom(GroupRow group, long newcomers) {
     return !group.group().maySend(Role.MEMBER)
-        || group.members() + newcomers <= Limits.GROUP_MEMBERS;
+        || group.people() + newcomers <= Limits.GROUP_MEMBERS;
   }
 
   /** The outcome if the op is not to be stored, otherwise null. */
   Outcome check(LimitedAdd add) {
-    if (add.isRemovedBy(op)) {
+    boolean isListed = rows.group(chat).isListed();
+    if (add.isRemovedBy(op) && !isListed) {
       return add.isOpen() ? null : Outcome.known(op.id(), add.until());
     }
     if (!add.permits(op)) {
@@ -61,12 +63,25 @@ final class LimitedPermissions {
     boolean isIn =
         op.role() == Role.NODE
             ? invitations.isNode(chat, op.target())
-            : op.role() == Role.MEMBER && rows.role(chat, op.target()) != null;
+            : op.role() == Role.MEMBER && rows.role(chat, op.target()) != null && !endsWait(add);
     if (isIn) {
       return Outcome.known(op.id(), op.hlc());
     }
-    Refusal refusal = add.role() == Role.NODE ? invitationRefusal(add) : joinRefusal(add);
+    Refusal refusal;
+    if (isListed) {
+      ListedRules rules = ListedRules.of(rows, roster, chat);
+      refusal = rules == null ? Refusal.NOT_INVITED : rules.joinRefusal(add, op);
+    } else {
+      refusal = add.role() == Role.NODE ? invitationRefusal(add) : joinRefusal(add);
+    }
     return refusal == null ? null : Outcome.refused(op.id(), refusal);
+  }
+
+  /** Whether somebody who waits for approval now comes by a link that needs none. */
+  private boolean endsWait(LimitedAdd link) {
+    return chat.equals(roster.id())
+        && roster.standing(op.target()) == Standing.WAITING
+        && !roster.needsApproval(link.id());
   }
 
   private Refusal joinRefusal(LimitedAdd link) {
@@ -92,6 +107,11 @@ final class LimitedPermissions {
     }
     if (!hasRoom(rows.row(where), 1)) {
       return Refusal.GROUP_FULL;
+    }
+    if (where.equals(roster.id())
+        && roster.needsApproval(link.id())
+        && roster.waiting().size() >= RosterRows.MAX_WAITING) {
+      return Refusal.TOO_MANY_WAITING;
     }
     // Who cannot get into the link's group does not get into the network by it either.
     Hash next = link.group();

@@ -159,6 +159,9 @@ public final class MemberWrites {
 
   /** The outcome for a client's op that is not to be stored, otherwise null. */
   private Outcome check(Hash chat, GroupOp op, boolean undo) {
+    if (!ListedRules.mayCreate(rosterRows, op)) {
+      return Outcome.refused(op.id(), Refusal.INVALID);
+    }
     boolean isReplaying = postponed.containsKey(chat);
     LimitedAdd add = LimitedPermissions.namedAdd(groups, chat, op);
     boolean isLimited =

@@ -74,11 +74,21 @@ public final class RosterTracker {
     Hash id = rows.id();
     GroupRow row = groups.row(id);
     if (row == null) {
-      return new RosterSummary(id, version, lastRemoval, "", null, 0, rows.settings(), List.of());
+      return new RosterSummary(
+          id, version, lastRemoval, "", null, 0, List.of(), rows.settings(), List.of());
     }
     Address root = groups.op(id, row.created()).author();
-    int people = row.members() - (groups.role(id, root) == null ? 0 : 1);
+    List<Address> waiting = rows.waiting();
+    int people = row.members() - waiting.size() - (groups.role(id, root) == null ? 0 : 1);
     return new RosterSummary(
-        id, version, lastRemoval, row.group().title(), root, people, rows.settings(), rows.nodes());
+        id,
+        version,
+        lastRemoval,
+        row.group().title(),
+        root,
+        people,
+        waiting,
+        rows.settings(),
+        rows.nodes());
   }
 }

@@ -102,6 +102,9 @@ final class SuccessorPermissions {
     if (leaves.size() != 1 || rows.place(chat, leaves.get(0)) == null || retired.isReplaced(old)) {
       return null;
     }
+    if (roster.lacksApproval(old)) {
+      return null;
+    }
     MemberOp leave = rows.op(chat, leaves.get(0));
     return age(leave.hlc(), now) <= MAX_AGE_MS && isNew(GroupOp.of(leave).successor())
         ? leave

@@ -16,7 +16,7 @@ import org.rocksdb.RocksIterator;
 /** Reads which chats are in a user's inbox, the newest ones if there are very many. */
 public final class InboxChats {
 
-  static final int MAX_GROUPS = 10_000;
+  public static final int MAX_GROUPS = 10_000;
 
   /** The most dialogs or requests to read, since strangers can create any number of them. */
   static final int MAX_DIALOGS = 1_000;
@@ -48,7 +48,7 @@ public final class InboxChats {
   }
 
   /** The groups and channels that the user has accepted and is in, the latest joined first. */
-  List<Hash> acceptedGroups(Address user, int limit) {
+  public List<Hash> acceptedGroups(Address user, int limit) {
     List<Hash> groups = new ArrayList<>();
     read(user, InboxKeys.GROUPS, limit, (chat, value) -> groups.add(chat));
     return groups;

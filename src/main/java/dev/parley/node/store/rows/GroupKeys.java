@@ -86,6 +86,9 @@ public final class GroupKeys {
    */
   public static final byte REPLACED = 20;
 
+  /** {@code op_id[32]}: the same for an admin's invitation with approval. */
+  public static final byte APPROVAL = 21;
+
   public static final int FORM = Hash.LENGTH;
 
   private static final int BODY = FORM + 1;

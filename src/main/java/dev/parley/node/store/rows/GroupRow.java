@@ -33,6 +33,7 @@ public record GroupRow(
 
   private static final int NEEDS_REPLAY = 1;
   private static final int TAKES_RESPONSES = 2;
+  private static final int LISTED = 4;
 
   public byte[] encode() {
     byte[] title = group.title().getBytes(StandardCharsets.UTF_8);
@@ -40,6 +41,7 @@ public record GroupRow(
     out.put((byte) group.kind().ordinal()).put(created.view());
     out.putInt(titled.depth()).put(titled.op().view());
     int flags = (needsReplay ? NEEDS_REPLAY : 0) | (group.takesResponses() ? TAKES_RESPONSES : 0);
+    flags |= group.isListed() ? LISTED : 0;
     out.putInt(members).put((byte) flags).put((byte) heads.size());
     heads.forEach(head -> out.put(head.view()));
     return out.put(title).array();
@@ -60,8 +62,13 @@ public record GroupRow(
       heads.add(hash(in));
     }
     String title = Utf8.decode(value, in.position(), in.remaining(), "title");
-    Group group = new Group(kind, title, (flags & TAKES_RESPONSES) != 0);
+    Group group = new Group(kind, title, (flags & TAKES_RESPONSES) != 0, (flags & LISTED) != 0);
     return new GroupRow(group, created, titled, heads, members, (flags & NEEDS_REPLAY) != 0);
+  }
+
+  /** The members without the node that maintains a listed group. */
+  public int people() {
+    return group.isListed() ? members - 1 : members;
   }
 
   public GroupRow withMembers(int count) {

@@ -15,9 +15,11 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Seniority;
+import dev.parley.protocol.Term;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -107,6 +109,13 @@ public final class GroupRows {
   /** Everybody who is or was a member. */
   public Stream<Address> users(Hash chat) {
     return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
+  }
+
+  /** The same with their rows. */
+  public Stream<Map.Entry<Address, MemberRow>> userRows(Hash chat) {
+    return scan(
+        GroupKeys.prefix(chat, GroupKeys.MEMBER),
+        (key, row) -> Map.entry(GroupKeys.userOf(key), MemberRow.decode(row)));
   }
 
   /** A user's current role, null for a non-member. It does not decode the grants. */
@@ -316,9 +325,15 @@ public final class GroupRows {
     if (kind != ChatKind.NETWORK || op.terms().isEmpty()) {
       return Map.of();
     }
-    if (op.replaces() != null) {
-      return Map.of(
-          Bytes.of(GroupKeys.of(chat, GroupKeys.REPLACED, op.replaces(), op.id())), NOTHING);
+    if (op.type() == OpType.ADD && op.role() == Role.INVITATION) {
+      Map<Bytes, byte[]> rows = new HashMap<>();
+      if (op.replaces() != null) {
+        rows.put(Bytes.of(GroupKeys.of(chat, GroupKeys.REPLACED, op.replaces(), op.id())), NOTHING);
+      }
+      if (op.terms().has(Term.APPROVAL)) {
+        rows.put(Bytes.of(GroupKeys.of(chat, GroupKeys.APPROVAL, op.id())), NOTHING);
+      }
+      return rows;
     }
     return switch (op.type()) {
       case CONFIGURE ->

@@ -3,14 +3,18 @@ package dev.parley.node.store.rows;
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -119,9 +123,32 @@ public final class RetiredKeys {
 
   /** The earlier keys of the same person, latest first. */
   public List<Address> predecessors(Address key) {
+    return chain(key, this::predecessor);
+  }
+
+  /** The same with the keys that an admin has replaced. */
+  public List<Address> earlierKeys(Address key) {
+    return chain(
+        key, one -> Optional.ofNullable(replacedKey(one)).orElseGet(() -> predecessor(one)));
+  }
+
+  /** The key that an admin's link has replaced, if this key alone came by it; otherwise null. */
+  private Address replacedKey(Address key) {
+    Grant first = firstGrant(key);
+    LimitedAdd link = first == null ? null : groups.linkOf(roster, first);
+    MemberOp add = link == null || link.used() != 1 ? null : groups.op(roster, link.id());
+    Address old = add == null ? null : GroupOp.of(add).replaces();
+    return old != null
+            && first(GroupKeys.of(roster, GroupKeys.REPLACED, old, link.id())) != null
+            && contains(old)
+        ? old
+        : null;
+  }
+
+  private List<Address> chain(Address key, UnaryOperator<Address> before) {
     return roster == null
         ? List.of()
-        : Stream.iterate(predecessor(key), Objects::nonNull, this::predecessor)
+        : Stream.iterate(before.apply(key), Objects::nonNull, before)
             .limit(Limits.KEY_CHANGES)
             .distinct()
             .filter(earlier -> !earlier.equals(key))

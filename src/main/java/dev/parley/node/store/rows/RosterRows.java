@@ -9,8 +9,10 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +41,12 @@ public final class RosterRows {
 
   /** About 4 500 usual purges. */
   private static final int MAX_PURGE_BYTES = 3_000_000;
+
+  /** How many people may wait for approval. Joins at two nodes at once can make it more. */
+  public static final int MAX_WAITING = 20;
+
+  /** The most joins by one link that are searched for those who wait. Honest links have fewer. */
+  private static final int MAX_JOINS_SEARCHED = 2_000;
 
   private final Database database;
   private final GroupRows groups;
@@ -69,6 +77,41 @@ public final class RosterRows {
       settings = settings.with(changes.next());
     }
     return settings;
+  }
+
+  /** The listed groups that are for everyone. */
+  public List<Hash> groupsForEveryone() {
+    return all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value)))
+        .filter(terms -> terms.mentions(Term.EVERYONE))
+        .reduce((older, younger) -> younger)
+        .map(terms -> terms.ids(Term.EVERYONE))
+        .orElse(List.of());
+  }
+
+  /** Whether those who join by this add of a link wait for approval. */
+  public boolean needsApproval(Hash link) {
+    return database.get(Column.MEMBERS, GroupKeys.of(id, GroupKeys.APPROVAL, link)) != null;
+  }
+
+  /** Whether a key has come by links with approval only, even if it has left since. */
+  public boolean lacksApproval(Address key) {
+    Membership its = groups.member(id, key).membership();
+    return its != null
+        && !its.grants().isEmpty()
+        && its.grants().stream()
+            .map(grant -> groups.linkOf(id, grant))
+            .allMatch(link -> link != null && needsApproval(link.id()));
+  }
+
+  /** Those who wait for approval. */
+  public List<Address> waiting() {
+    return all(GroupKeys.APPROVAL, (key, none) -> GroupKeys.opOf(key)).toList().stream()
+        .flatMap(link -> groups.addedBy(id, link).limit(MAX_JOINS_SEARCHED))
+        .map(Map.Entry::getValue)
+        .distinct()
+        .filter(key -> standing(key) == Standing.WAITING)
+        .limit(5 * MAX_WAITING)
+        .toList();
   }
 
   /** The purges that count, oldest first. The oldest are left out if not all fit in memory. */
@@ -110,6 +153,18 @@ public final class RosterRows {
     return List.copyOf(nodes.values());
   }
 
+  /** The keys that are or were nodes. */
+  public Stream<Address> presentAndFormerNodes() {
+    return all(GroupKeys.LIMITED, LimitedRow::decode)
+        .filter(add -> add.role() == Role.NODE)
+        .map(LimitedAdd::key)
+        .distinct();
+  }
+
+  public boolean isOrWasNode(Address key) {
+    return id != null && groups.limited(id, key).anyMatch(add -> add.role() == Role.NODE);
+  }
+
   /** All keys that are no strangers, each once. They are read lazily. */
   public Stream<Address> keys() {
     if (id == null) {
@@ -133,7 +188,10 @@ public final class RosterRows {
     }
     Role role = groups.role(id, key);
     if (role != null && !retired.isLockedOut(key)) {
-      return role == Role.ADMIN ? Standing.ADMIN : Standing.MEMBER;
+      if (role == Role.ADMIN) {
+        return Standing.ADMIN;
+      }
+      return lacksApproval(key) ? Standing.WAITING : Standing.MEMBER;
     }
     if (!groups.hasAdd(id, key)) {
       return Standing.STRANGER;

@@ -60,7 +60,15 @@ class MembersTest {
 
   private RosterSummary roster(long version, long lastRemoval) {
     return new RosterSummary(
-        Ids.identity(ben), version, lastRemoval, "", ben, 1, NetworkSettings.DEFAULTS, List.of());
+        Ids.identity(ben),
+        version,
+        lastRemoval,
+        "",
+        ben,
+        1,
+        List.of(),
+        NetworkSettings.DEFAULTS,
+        List.of());
   }
 
   private void answer(Standing standing) throws InterruptedException {

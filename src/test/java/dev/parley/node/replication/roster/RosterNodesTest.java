@@ -55,7 +55,9 @@ class RosterNodesTest {
   private void publish(long version, PeerId... peers) {
     List<RosterSummary.Node> listed =
         Stream.of(peers).map(peer -> new RosterSummary.Node(nodes.addressOf(peer), ID)).toList();
-    nodes.update(new RosterSummary(ID, version, 0, "", null, 0, NetworkSettings.DEFAULTS, listed));
+    nodes.update(
+        new RosterSummary(
+            ID, version, 0, "", null, 0, List.of(), NetworkSettings.DEFAULTS, listed));
   }
 
   @Test

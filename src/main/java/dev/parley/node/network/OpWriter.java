@@ -15,7 +15,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Terms;
@@ -26,10 +25,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** Changes the roster with the root key. For use on one context only. */
-final class RootOps implements OpAttempts.Target<Void> {
+/** Changes one chat with a key that the node has. For use on one context only. */
+final class OpWriter implements OpAttempts.Target<Void> {
 
-  /** How often an op is submitted while the store replays the roster. */
+  /** How often an op is submitted while the store replays its group. */
   private static final int BUSY_ATTEMPTS = 50;
 
   private static final long RETRY_MS = 100;
@@ -41,46 +40,49 @@ final class RootOps implements OpAttempts.Target<Void> {
     private final transient Outcome outcome;
 
     Refused(Outcome outcome) {
-      super(
-          "the store refused the root key's op: "
-              + outcome.refusal().name().toLowerCase(Locale.ROOT));
+      super("the store refused the op: " + outcome.refusal().name().toLowerCase(Locale.ROOT));
       this.outcome = outcome;
     }
   }
 
   private final ThisNode node;
-  private final Hash network;
-  private final Author root;
+  private final Hash chat;
+  private final Author author;
   private final ReaderClient reader;
-  private final WriterClient writer;
 
-  private RootOps(ThisNode node, Hash network, SigningKey key) {
+  OpWriter(ThisNode node, Hash chat, SigningKey key) {
     this.node = node;
-    this.network = network;
-    root = new Author(key, SigningString.PLAIN, node.id());
+    this.chat = chat;
+    author = new Author(key, SigningString.PLAIN, node.id());
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
-    writer = new WriterClient(node.vertx(), node.addresses(), Source.LOCAL, 1);
   }
 
-  /** Reads the key for each use, so that moving its file takes effect at once. Null without it. */
-  static Future<RootOps> load(ThisNode node, Hash network) {
+  /**
+   * For the roster, with the root key; null without that. It reads the key for each use, so that
+   * moving its file takes effect at once.
+   */
+  static Future<OpWriter> ofRoot(ThisNode node, Hash network) {
     return node.vertx()
         .executeBlocking(() -> RootKeyFile.read(node.data()))
-        .map(key -> key == null ? null : new RootOps(node, network, key));
+        .map(key -> key == null ? null : new OpWriter(node, network, key));
   }
 
   Address address() {
-    return root.address();
+    return author.address();
   }
 
   Future<Void> add(Address target, Role role, Terms terms) {
-    return OpAttempts.run(this, new Change(OpType.ADD, target, role, "", terms), joins -> {});
+    return make(Change.add(target, role).withTerms(terms));
   }
 
-  /** Signs an op that changes nothing, and is after the heads. */
-  Future<Void> confirmHeads() {
-    Change nothing = new Change(OpType.CONFIGURE, address(), Role.MEMBER, "", Terms.NONE);
-    return OpAttempts.run(this, nothing, joins -> {});
+  /** Signs an op that is after the heads. */
+  Future<Void> make(Change change) {
+    return OpAttempts.run(this, change, joins -> {});
+  }
+
+  /** Signs an op that names one earlier op only. */
+  Future<Void> makeAfter(Hash prev, ChatKind kind, Change change) {
+    return sign(kind, List.of(prev), change).compose(op -> store(op, Source.UNDO, BUSY_ATTEMPTS));
   }
 
   /**
@@ -95,8 +97,8 @@ final class RootOps implements OpAttempts.Target<Void> {
   @Override
   public Future<OpAttempts.Heads> heads() {
     return reader
-        .members(new Query.Members(address(), network, 1, null))
-        .map(page -> new OpAttempts.Heads(ChatKind.NETWORK, page.heads()));
+        .members(new Query.Members(address(), chat, 1, null))
+        .map(page -> new OpAttempts.Heads(page.kind(), page.heads()));
   }
 
   @Override
@@ -104,22 +106,24 @@ final class RootOps implements OpAttempts.Target<Void> {
     return node.vertx()
         .executeBlocking(
             () ->
-                root.record(
-                    node.clock().millis(), signed -> change.toOp(network, kind, prev, signed)));
+                author.record(
+                    node.clock().millis(), signed -> change.toOp(chat, kind, prev, signed)));
   }
 
   @Override
   public Future<Void> store(MemberOp op) {
-    return store(op, BUSY_ATTEMPTS);
+    return store(op, Source.LOCAL, BUSY_ATTEMPTS);
   }
 
-  private Future<Void> store(MemberOp op, int attempts) {
-    return writer
+  private Future<Void> store(MemberOp op, Source source, int attempts) {
+    return new WriterClient(node.vertx(), node.addresses(), source, 1)
         .submit(op, true)
         .compose(
             outcome -> {
               if (outcome.refusal() == Refusal.GROUP_BUSY && attempts > 1) {
-                return node.vertx().timer(RETRY_MS).compose(over -> store(op, attempts - 1));
+                return node.vertx()
+                    .timer(RETRY_MS)
+                    .compose(over -> store(op, source, attempts - 1));
               }
               return outcome.refusal() == null
                   ? Future.succeededFuture()

@@ -1,0 +1,77 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A group that everybody in the network may join, as one member sees it.
+ *
+ * @param members how many people are in it
+ * @param admins how many of them are admins
+ * @param node the node that has created it, and maintains it
+ * @param link the add of its open link; null while it has none
+ * @param forEveryone whether the network's settings name it
+ */
+public record ListedGroup(
+    Hash chat,
+    ChatKind kind,
+    String title,
+    int members,
+    int admins,
+    Address node,
+    Hash link,
+    boolean forEveryone,
+    State state) {
+
+  /** What the group is to the member who asks. */
+  public enum State {
+    MEMBER,
+    /** The user may join. */
+    OPEN,
+    /** The user belongs in it, so a client joins without being asked. */
+    DUE,
+    /** An admin has removed the user, and only an admin can add them again. */
+    BANNED;
+
+    /** The name in JSON. */
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The answer to {@link Query.ListedGroups} and {@link Query.ListedGroupOf}.
+   *
+   * @param next the last id if there may be more, null at the end
+   */
+  public record Page(List<ListedGroup> groups, Hash next) {}
+
+  /**
+   * The answer to {@link Query.UpkeepOf}.
+   *
+   * @param later the groups about which the node must ask again in a moment
+   */
+  public record Upkeep(List<Task> tasks, List<Hash> later) {}
+
+  /**
+   * An op that the node which maintains a group must sign.
+   *
+   * @param create the id of the group's create
+   * @param person null for {@link Action#ADD_LINK}
+   */
+  public record Task(Hash chat, ChatKind kind, Hash create, Action action, Address person) {}
+
+  /** What such an op does. */
+  public enum Action {
+    ADD_LINK,
+    /** Its op names only the create, so it is senior to all admins whom people appoint. */
+    APPOINT_SENIOR,
+    APPOINT,
+    DEMOTE,
+    REMOVE
+  }
+}

@@ -1,0 +1,155 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.ListedGroup;
+import dev.parley.node.bus.ListedGroup.Task;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.inbox.InboxChats;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Answers the queries about listed groups. A node is a member of the groups that it has created, so
+ * its inbox is their index. Blocks on the disk.
+ */
+public final class ListedGroups {
+
+  /** The most tasks in one answer. */
+  private static final int MAX_TASKS = 200;
+
+  /** A join of a group can arrive before the join of the network, or before the approval. */
+  private static final long GRACE_MS = 60_000;
+
+  /** What the roster says of a key. */
+  private record Person(Standing standing, List<Address> keys) {}
+
+  private final Database database;
+  private final GroupRows rows;
+  private final RosterRows roster;
+  private final Predicate<Hash> isPurged;
+  private final LongSupplier nowMs;
+
+  public ListedGroups(Database database, Predicate<Hash> isPurged, LongSupplier nowMs) {
+    this.database = database;
+    this.rows = new GroupRows(database);
+    this.roster = new RosterRows(database);
+    this.isPurged = isPurged;
+    this.nowMs = nowMs;
+  }
+
+  public ListedGroup.Page page(Query.ListedGroups asked) {
+    List<Hash> ids =
+        roster
+            .presentAndFormerNodes()
+            .flatMap(node -> groupsOf(node).stream())
+            .filter(id -> asked.after() == null || id.compareTo(asked.after()) > 0)
+            .distinct()
+            .sorted()
+            .limit(asked.limit())
+            .toList();
+    return new ListedGroup.Page(
+        describe(ids, asked.reader()),
+        ids.size() == asked.limit() ? ids.get(ids.size() - 1) : null);
+  }
+
+  public ListedGroup.Page one(Query.ListedGroupOf asked) {
+    return new ListedGroup.Page(describe(List.of(asked.chat()), asked.reader()), null);
+  }
+
+  private List<Hash> groupsOf(Address node) {
+    return new InboxChats(database).acceptedGroups(node, InboxChats.MAX_GROUPS);
+  }
+
+  private ListedRules rulesOf(Hash chat) {
+    return isPurged.test(chat) ? null : ListedRules.of(rows, roster, chat);
+  }
+
+  private List<ListedGroup> describe(List<Hash> ids, Address reader) {
+    List<Address> keys = ListedRules.keysOf(roster, reader);
+    List<Hash> forEveryone = roster.groupsForEveryone();
+    List<ListedGroup> found = new ArrayList<>();
+    for (Hash id : ids) {
+      ListedRules rules = rulesOf(id);
+      if (rules != null) {
+        found.add(rules.describe(keys, forEveryone.contains(id)));
+      }
+    }
+    return found;
+  }
+
+  /** A node that the roster does not list has nothing to do: it cannot tell who is in. */
+  public ListedGroup.Upkeep upkeep(Query.UpkeepOf asked) {
+    List<Task> tasks = new ArrayList<>();
+    Set<Hash> later = new LinkedHashSet<>();
+    if (roster.standing(asked.node()) != Standing.NODE) {
+      return new ListedGroup.Upkeep(tasks, List.of());
+    }
+    Map<Address, Person> people = new HashMap<>();
+    for (Hash chat : asked.chats() == null ? groupsOf(asked.node()) : asked.chats()) {
+      ListedRules rules = rulesOf(chat);
+      if (rules == null || !rules.node().equals(asked.node())) {
+        continue;
+      }
+      boolean isComplete =
+          !awaitsReplay(chat) && !awaitsReplay(roster.id()) && addTasks(chat, rules, people, tasks);
+      if (!isComplete) {
+        later.add(chat);
+      }
+    }
+    return new ListedGroup.Upkeep(tasks, List.copyOf(later));
+  }
+
+  private boolean awaitsReplay(Hash chat) {
+    return database.get(Column.REPLAYS, chat.view()) != null;
+  }
+
+  /** Returns false if the group may need more tasks in a moment. */
+  private boolean addTasks(
+      Hash chat, ListedRules rules, Map<Address, Person> people, List<Task> tasks) {
+    Optional.ofNullable(rules.linkTask()).ifPresent(tasks::add);
+    boolean isComplete = true;
+    for (Iterator<Map.Entry<Address, MemberRow>> all = rows.userRows(chat).iterator();
+        all.hasNext(); ) {
+      if (tasks.size() >= MAX_TASKS) {
+        return false;
+      }
+      Map.Entry<Address, MemberRow> user = all.next();
+      MemberRow member = user.getValue();
+      if (!member.isMember() || user.getKey().equals(rules.node())) {
+        continue;
+      }
+      Person person =
+          people.computeIfAbsent(
+              user.getKey(),
+              key -> new Person(roster.standing(key), ListedRules.keysOf(roster, key)));
+      if (mayBeEarly(member, person.standing())) {
+        isComplete = false;
+      } else {
+        Optional.ofNullable(rules.taskFor(member, person.standing(), person.keys()))
+            .ifPresent(tasks::add);
+      }
+    }
+    return isComplete;
+  }
+
+  private boolean mayBeEarly(MemberRow member, Standing standing) {
+    return (standing == Standing.STRANGER || standing == Standing.WAITING)
+        && nowMs.getAsLong() - Hlc.physicalMs(member.since()) < GRACE_MS;
+  }
+}

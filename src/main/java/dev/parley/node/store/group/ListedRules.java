@@ -1,0 +1,241 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.bus.ListedGroup;
+import dev.parley.node.bus.ListedGroup.Action;
+import dev.parley.node.bus.ListedGroup.State;
+import dev.parley.node.bus.ListedGroup.Task;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.store.rows.GroupKeys;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Term;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who may be in one listed group, and in which role. The rules are in the documentation of the
+ * protocol, under "Listed groups". For one query or op only, since it keeps what it has read.
+ */
+final class ListedRules {
+
+  /** How often a member may join one group in a day. */
+  private static final int MAX_JOINS_A_DAY = 3;
+
+  /** The depth of an op that names only the create. */
+  private static final int SENIOR_DEPTH = 1;
+
+  private final GroupRows rows;
+  private final RosterRows roster;
+  private final Hash chat;
+  private final GroupRow group;
+  private final Address node;
+
+  /** The times at which the node's own removals took effect; null until they are needed. */
+  private Set<Long> removalsByNode;
+
+  private ListedRules(GroupRows rows, RosterRows roster, Hash chat, GroupRow group, Address node) {
+    this.rows = rows;
+    this.roster = roster;
+    this.chat = chat;
+    this.group = group;
+    this.node = node;
+  }
+
+  /** Null unless it is a listed group that a node of the network has created. */
+  static ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
+    GroupRow group = rows.row(chat);
+    MemberOp create =
+        group == null || !group.group().isListed() ? null : rows.op(chat, group.created());
+    return create == null || !roster.isOrWasNode(create.author())
+        ? null
+        : new ListedRules(rows, roster, chat, group, create.author());
+  }
+
+  /** False for the create of a listed group by a key that is no node. */
+  static boolean mayCreate(RosterRows roster, GroupOp op) {
+    return !op.isCreate() || !op.terms().has(Term.LISTED) || roster.isOrWasNode(op.author());
+  }
+
+  Address node() {
+    return node;
+  }
+
+  /** The add of the open link; null if it has none. Only an admin can end it, not its own key. */
+  private Hash link() {
+    return rows.madeBy(chat, node)
+        .filter(add -> !add.ended())
+        .map(LimitedAdd::id)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * @param keys the reader's present key, and then the earlier ones
+   */
+  ListedGroup describe(List<Address> keys, boolean forEveryone) {
+    int admins =
+        (int)
+            rows.ids(GroupKeys.prefix(chat, GroupKeys.ADMIN))
+                .filter(add -> !add.equals(group.created()))
+                .count();
+    return new ListedGroup(
+        chat,
+        group.group().kind(),
+        group.group().title(),
+        group.people(),
+        admins,
+        node,
+        link(),
+        forEveryone,
+        stateOf(keys, forEveryone));
+  }
+
+  private State stateOf(List<Address> keys, boolean forEveryone) {
+    if (rows.role(chat, keys.get(0)) != null) {
+      return State.MEMBER;
+    }
+    if (isBanned(keys)) {
+      return State.BANNED;
+    }
+    Membership last = lastMembership(keys);
+    if (last == null) {
+      return forEveryone ? State.DUE : State.OPEN;
+    }
+    boolean hasLeft =
+        !last.isMember()
+            && last.departures().stream()
+                .anyMatch(grant -> grant.until() == last.removedAt() && !grant.removed());
+    return hasLeft ? State.OPEN : State.DUE;
+  }
+
+  /** That of the first of these keys that was ever in the group; null if none was. */
+  private Membership lastMembership(List<Address> keys) {
+    return keys.stream()
+        .map(key -> rows.member(chat, key).membership())
+        .filter(its -> its != null && !its.grants().isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether a person has removed one of these keys, and no admin has added one of them since. */
+  private boolean isBanned(List<Address> keys) {
+    List<MemberRow> all = keys.stream().map(key -> rows.member(chat, key)).toList();
+    if (all.stream().noneMatch(MemberRow::hasLostRole)
+        || roster.standing(keys.get(0)) == Standing.ADMIN) {
+      return false;
+    }
+    if (all.stream().anyMatch(row -> row.membership() == null)) {
+      // With too many adds for a row, a removal cannot be ruled out. An admin's add still works.
+      return !all.get(0).isMember();
+    }
+    OptionalLong removed =
+        all.stream()
+            .flatMap(row -> row.membership().departures().stream())
+            .filter(grant -> grant.removed() && !isRemovedByNode(grant))
+            .mapToLong(Grant::until)
+            .max();
+    return removed.isPresent()
+        && all.stream()
+            .flatMap(row -> row.membership().grants().stream())
+            .noneMatch(
+                grant -> grant.until() > removed.getAsLong() && rows.linkOf(chat, grant) == null);
+  }
+
+  /** A grant knows only when it was taken back, so the op is found by its time. */
+  private boolean isRemovedByNode(Grant grant) {
+    if (removalsByNode == null) {
+      removalsByNode =
+          rows.signedBy(chat, node)
+              .map(id -> rows.op(chat, id))
+              .filter(op -> op != null && op.type() == OpType.REMOVE)
+              .map(op -> rows.place(chat, op.key()))
+              .filter(Objects::nonNull)
+              .map(OpPlace::time)
+              .collect(Collectors.toSet());
+    }
+    return removalsByNode.contains(grant.until());
+  }
+
+  /** Why the node refuses a join of its own client; null if it does not. */
+  Refusal joinRefusal(LimitedAdd link, GroupOp join) {
+    Address newcomer = join.target();
+    if (!link.author().equals(node) || !roster.standing(newcomer).isPerson()) {
+      return Refusal.NOT_INVITED;
+    }
+    if (link.ended()) {
+      return Refusal.INVITATION_REVOKED;
+    }
+    if (isBanned(keysOf(roster, newcomer))) {
+      return Refusal.NEWCOMER_REMOVED;
+    }
+    long dayAgo = Hlc.physicalMs(join.hlc()) - Hlc.DAY_MS;
+    long joins =
+        Stream.ofNullable(rows.member(chat, newcomer).membership())
+            .flatMap(its -> its.grants().stream())
+            .filter(grant -> grant.by().equals(link.key()) && Hlc.physicalMs(grant.from()) > dayAgo)
+            .count();
+    if (joins >= MAX_JOINS_A_DAY) {
+      return Refusal.TOO_MANY_JOINS;
+    }
+    return LimitedPermissions.hasRoom(group, 1) ? null : Refusal.GROUP_FULL;
+  }
+
+  /** A key, and then the earlier keys of the same person. */
+  static List<Address> keysOf(RosterRows roster, Address key) {
+    return Stream.concat(Stream.of(key), roster.retired().earlierKeys(key).stream()).toList();
+  }
+
+  /** The task that gives the group an open link; null if it has one. */
+  Task linkTask() {
+    return link() == null ? task(Action.ADD_LINK, null) : null;
+  }
+
+  /**
+   * What the node must do about a member; null for nothing.
+   *
+   * @param keys the member's present key, and then the earlier ones
+   */
+  Task taskFor(MemberRow member, Standing standing, List<Address> keys) {
+    Address key = keys.get(0);
+    boolean isSenior = member.isAdmin() && member.rank().depth() == SENIOR_DEPTH;
+    if (!standing.isPerson() || isBanned(keys)) {
+      return task(Action.REMOVE, key);
+    }
+    if (isSenior != (standing == Standing.ADMIN)) {
+      return task(isSenior ? Action.DEMOTE : Action.APPOINT_SENIOR, key);
+    }
+    return inheritsAdmin(member, keys) ? task(Action.APPOINT, key) : null;
+  }
+
+  /** Whether a new key lacks the role that its owner had until the node removed the old key. */
+  private boolean inheritsAdmin(MemberRow member, List<Address> keys) {
+    Membership old = lastMembership(keys.subList(1, keys.size()));
+    return old != null
+        && member.membership() != null
+        && member.membership().grants().stream().noneMatch(Grant::isAdmin)
+        && old.grants().stream()
+            .filter(grant -> grant.isAdmin() && grant.place().depth() > SENIOR_DEPTH)
+            .anyMatch(grant -> grant.isOpen() || isRemovedByNode(grant));
+  }
+
+  private Task task(Action action, Address person) {
+    return new Task(chat, group.group().kind(), group.created(), action, person);
+  }
+}
