@@ -1,6 +1,8 @@
 package dev.parley.sim;
 
 import dev.parley.crypto.Signatures;
+import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
@@ -128,12 +130,16 @@ final class SimAdmins {
     }
   }
 
-  /** Removes a node, or takes it in again. */
+  /**
+   * Removes a node, or takes it in again. One that has not published its addresses stays: nobody
+   * could dial it, and it would come back only after an hour.
+   */
   private void changeNode(SimMachine machine) {
     Address node = Signatures.addressOf(world.oneOf(world.machines).name());
     SimUser admin = anyAdmin().user();
+    Object identity = machine.store().answer(new Query.IdentityOf(node));
     Draft op =
-        random.nextBoolean()
+        random.nextBoolean() || ((OptionalAnswer.Profile) identity).identity() == null
             ? Draft.add(admin, node, Role.NODE)
             : Draft.remove(admin, node, Role.NODE);
     roster.sendAfterAll(machine, op, stored -> roster.count("node", stored));
