@@ -36,6 +36,12 @@ export function reportIfUnexpected(env: Environment, e: unknown): undefined {
   if (!isExpected(e)) env.report(e);
 }
 
+/** For a failure in one chat, which must stop no other. A failure of the device's storage stops all, so it is thrown. */
+export function reportOrRethrow(env: Environment, e: unknown): void {
+  if (e instanceof DOMException) throw e;
+  reportIfUnexpected(env, e);
+}
+
 /** A `catch` handler for work that the caller can do without. It reports unexpected errors, and returns `fallback`. */
 export function tolerate(env: Environment): (e: unknown) => undefined;
 export function tolerate<const T>(env: Environment, fallback: T): (e: unknown) => T;

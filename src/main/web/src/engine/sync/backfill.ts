@@ -1,7 +1,7 @@
 /** Compares and fetches all chats in the background: the open one first, then the newest. Only the leader tab does it. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Time } from '../../model';
-import { reportIfUnexpected } from '../base/errors';
+import { reportOrRethrow } from '../base/errors';
 import { pacer } from '../base/pace';
 import { computedFor, computedList } from '../base/signals';
 import { DAY, MINUTE } from '../base/time';
@@ -30,8 +30,8 @@ const NOTE_EVERY_MS = 10 * MINUTE;
 
 interface Due extends Wanted {
   readonly rank: number;
-  /** 1 after the chat's first page, else 0. */
-  readonly isBegun: number;
+  /** Whether the chat has its first page. */
+  readonly isBegun: boolean;
 }
 
 export class Backfill {
@@ -86,8 +86,7 @@ export class Backfill {
     const failed = new Set<ChatId>();
     let mustPause = false;
     const fail = (id: ChatId, e: unknown): void => {
-      if (e instanceof DOMException) throw e; // The device's storage has failed.
-      reportIfUnexpected(this.session.env, e);
+      reportOrRethrow(this.session.env, e);
       failed.add(id);
       mustPause ||= hasCode(e, 'rate_limited');
     };
@@ -130,11 +129,11 @@ export class Backfill {
         id,
         since: this.wantedFrom(id).peek()!,
         rank,
-        isBegun: Number(from !== undefined),
+        isBegun: from !== undefined,
         time: from ? timeOf(hlcOf(from)) : chat.time,
       };
     });
-    return all.sort((a, b) => a.rank - b.rank || a.isBegun - b.isBegun || b.time - a.time);
+    return all.sort((a, b) => a.rank - b.rank || Number(a.isBegun) - Number(b.isBegun) || b.time - a.time);
   }
 
   /** While the device has all that the node keeps, it notes the period of that. */

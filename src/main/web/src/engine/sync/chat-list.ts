@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
 import { within, withJitter } from '../base/environment';
-import { reportIfUnexpected, tolerate } from '../base/errors';
+import { reportOrRethrow, tolerate } from '../base/errors';
 import { severalAtOnce } from '../base/lists';
 import { MINUTE } from '../base/time';
 import { whileDue } from '../base/while-due';
@@ -81,19 +81,20 @@ export class ChatList {
     const known = this.tables.person.ids.peek().filter(one => one !== this.session.self);
     let failure: unknown;
     const skip = (e: unknown): void => {
-      if (e instanceof DOMException) throw e; // The device's storage has failed.
-      reportIfUnexpected(this.session.env, e);
+      reportOrRethrow(this.session.env, e);
       if (isTemporary(e)) failure = e;
     };
+    const retry = (e: unknown): void => {
+      skip(e);
+      failure ??= e;
+    };
+    const name = (people: readonly (Address | undefined)[]): Promise<unknown> =>
+      this.people.askAll(people.filter(isAddress).filter(one => !this.tables.person.at(one).peek())).catch(retry);
     const roster = this.roster.refresh().catch(skip);
     this.session.background(roster);
     for await (const { conversations } of this.pages()) {
       const listed = conversations.filter(one => this.isWellFormed(one));
 
-      const name = (people: readonly (Address | undefined)[]): Promise<unknown> =>
-        this.people
-          .askAll(people.filter(isAddress).filter(one => !this.tables.person.at(one).peek()))
-          .catch(e => skip(e) ?? (failure ??= e));
       const named = name(listed.map(({ peer, last }) => peer ?? last?.author));
       const taken = this.createDialogs(listed).then(() =>
         severalAtOnce(listed, AT_ONCE, one => this.take(one).catch(skip)),
@@ -105,7 +106,7 @@ export class ChatList {
     }
     await this.tellAgain(unlisted);
     // Events of identities may have been missed too.
-    await this.people.askAll(known, 0).catch(e => skip(e) ?? (failure ??= e));
+    await this.people.askAll(known, 0).catch(retry);
     await roster;
     if (failure) throw failure;
   }

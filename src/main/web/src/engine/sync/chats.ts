@@ -1,6 +1,7 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId, Time } from '../../model';
 import { sleep } from '../base/environment';
+import { Queue } from '../base/queue';
 import {
   entryOf,
   type GroupState,
@@ -141,7 +142,7 @@ function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Addres
 }
 
 export class Chats {
-  private sendingReceipts: Promise<unknown> = Promise.resolve();
+  private readonly sendingReceipts = new Queue();
   /** The chats that have had a read receipt a moment ago. */
   private readonly paused = new Set<ChatId>();
 
@@ -251,8 +252,9 @@ export class Chats {
     const pages = Math.ceil((store.tables.group.at(id).peek()?.ops.length ?? 1) / MAX_READINGS);
     for (let page = 0, after = ''; page < pages && !isEnough(); page++) {
       const { members, next } = await api.get<MembersPage>(`/groups/${id}/members?limit=${MAX_READINGS}${after}`);
-      for (const { address, read } of members) if (read && address !== self) readings.set(address, read);
-      await this.readBy(id, readings);
+      const news = new Map(members.flatMap(({ address, read }) => (read && address !== self ? [[address, read]] : [])));
+      news.forEach((read, address) => readings.set(address, read));
+      await this.readBy(id, news);
       if (!isAddress(next)) break;
       after = `&after=${next}`;
     }
@@ -275,9 +277,7 @@ export class Chats {
 
   /** Sends the pending read positions of accepted conversations to the node, one run at a time. */
   sendReadReceipts(): Promise<void> {
-    const run = this.sendingReceipts.then(() => this.sendDueReceipts());
-    this.sendingReceipts = Promise.allSettled([run]);
-    return run;
+    return this.sendingReceipts.run(() => this.sendDueReceipts());
   }
 
   private async sendDueReceipts(): Promise<void> {

@@ -2,7 +2,7 @@
 import { Cache } from '../base/cache';
 import type { Roster } from './roster';
 import type { ChatId, MessageId, Time } from '../../model';
-import { reportIfUnexpected, tolerate } from '../base/errors';
+import { reportOrRethrow, tolerate } from '../base/errors';
 import { timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import {
@@ -65,8 +65,7 @@ export class EventHandler {
       const wires = recordsOf<WireMessage>(events, 'message');
       if (wires.length > 0) await this.takeMessages(queue, wires, cursor);
     } catch (e) {
-      if (e instanceof DOMException) throw e; // The device's storage has failed.
-      reportIfUnexpected(this.session.env, e);
+      reportOrRethrow(this.session.env, e);
       // Invalid events of a hostile node are dropped.
       if (!isTemporary(e)) return;
       await this.tables.chat.change(queue, old => old && withRecheck(old));

@@ -5,7 +5,7 @@
 import type { ChatId, MessageId, Time } from '../../model';
 import { utf8 } from '../base/bytes';
 import { type Cancel, withJitter } from '../base/environment';
-import { reportIfUnexpected, tolerate } from '../base/errors';
+import { reportOrRethrow, tolerate } from '../base/errors';
 import { append, chunks } from '../base/lists';
 import { computedList } from '../base/signals';
 import { DAY, MINUTE } from '../base/time';
@@ -142,8 +142,7 @@ export class HandBack {
       for (const id of rejoined) await this.tables.chat.change(id, old => old && { ...old, isHandBackDue: undefined });
       if (unreturned.length === 0) return undefined;
     } catch (e) {
-      if (e instanceof DOMException) throw e; // The device's storage has failed.
-      reportIfUnexpected(env, e);
+      reportOrRethrow(env, e);
     }
     this.pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * this.pauseMs);
     return withJitter(this.pauseMs, env.random);

@@ -2,6 +2,7 @@
 import type { NetworkState } from './network';
 import type { Edit } from '../store/database';
 import { type Address, type ChatId, Refusal } from '../../model';
+import { Queue } from '../base/queue';
 import type { Op } from '../protocol/group';
 import { KeyChanges, successorIn } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
@@ -26,7 +27,7 @@ function changesOf(id: ChatId, ops: readonly Op[]): KeyChanges | undefined {
 }
 
 export class Roster {
-  private running: Promise<unknown> = Promise.resolve();
+  private readonly queue = new Queue();
   private queued: Promise<KeyChanges> | undefined;
 
   constructor(
@@ -45,21 +46,14 @@ export class Roster {
     return this.session.store.tables;
   }
 
-  /** Runs work after that which has begun. */
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.running.then(work);
-    this.running = result.catch(() => undefined);
-    return result;
-  }
-
   /** Resolves when the work that has begun is done. */
-  async settled(): Promise<void> {
-    await this.running;
+  settled(): Promise<void> {
+    return this.queue.settled();
   }
 
   /** Fetches what is new, with a request that starts after this call. Fails if the roster cannot be resolved. */
   verify(): Promise<KeyChanges> {
-    return (this.queued ??= this.inTurn(() => {
+    return (this.queued ??= this.queue.run(() => {
       this.queued = undefined;
       return this.fetch();
     }));
@@ -75,7 +69,7 @@ export class Roster {
     const { id } = this;
     const isWhole =
       id &&
-      (await this.inTurn(async () => {
+      (await this.queue.run(async () => {
         // Only a request brings the further leaves of a key that has named a successor.
         if (events.some(successorIn) || !(await this.tables.group.read(id))) return false;
         const { ops } = await this.groups.arrived(id, events);
@@ -105,7 +99,7 @@ export class Roster {
     return this.tables.person.ids.subscribe(() => {
       if (isQueued || !this.id) return;
       isQueued = true;
-      const work = this.inTurn(async () => {
+      const work = this.queue.run(async () => {
         isQueued = false;
         if (this.id) await this.derive(this.id);
       });

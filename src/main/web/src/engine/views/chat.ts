@@ -546,7 +546,7 @@ export class ChatView implements Chat {
     const { session, status, typing, audiences } = this.parts;
     if (status.peek().state !== 'live') return;
     typing.send(this.id);
-    session.background(audiences.prepare(this.id));
+    session.background(audiences.prepare(session.store.tables.chat.at(this.id).peek()!));
   }
 
   /** Keystrokes share a write that has not begun. With one write for each, a message would wait behind all of them. */

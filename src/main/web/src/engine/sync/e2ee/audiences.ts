@@ -1,5 +1,5 @@
 /** The audiences of the user's chats by what this device has verified, and the conditions that keep them current. */
-import { type Address, type ChatId, Refusal } from '../../../model';
+import { type Address, Refusal } from '../../../model';
 import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
 import { keyOf } from '../../protocol/identity';
@@ -78,9 +78,13 @@ export class Audiences {
   }
 
   /** Renews the conditions that events have outdated, so that the next message is not refused first. */
-  async prepare(chat: ChatId): Promise<void> {
+  async prepare({ id: chat, peer }: ChatAddress): Promise<void> {
     const { group } = this.session.store.tables;
-    const [ofChat, ofRoster] = await Promise.all([group.read(chat), group.read(this.roster.id ?? '')]);
+    const { id: roster } = this.roster;
+    const [ofChat, ofRoster] = await Promise.all([
+      peer ? undefined : group.read(chat),
+      roster ? group.read(roster) : undefined,
+    ]);
     await Promise.all([ofChat?.isCursorOld && this.groups.fetch(chat), ofRoster?.isCursorOld && this.roster.refresh()]);
   }
 

@@ -5,6 +5,7 @@ import type { Time } from '../../../model';
 import { hex, utf8 } from '../../base/bytes';
 import { timeoutSignal, within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { Queue } from '../../base/queue';
 import { whileDue } from '../../base/while-due';
 import type { NetworkState, WireNode } from '../network';
 import type { Session } from '../session';
@@ -27,7 +28,7 @@ const isFailure = (e: unknown): boolean => !(e instanceof ApiError) || e.status 
 
 export class Failover {
   private checking: Promise<void> | undefined;
-  private learning = Promise.resolve();
+  private readonly learning = new Queue();
 
   private triedHome = 0;
 
@@ -177,7 +178,7 @@ export class Failover {
 
   /** Lists are stored one at a time. After a failure the next answer of the node brings another attempt. */
   private learn(work: () => Promise<void>): void {
-    this.learning = this.session.activity.track(this.learning.then(work)).catch(tolerate(this.session.env));
+    this.session.activity.track(this.learning.run(work)).catch(tolerate(this.session.env));
   }
 
   /** In an open network only the page's own node is believed: the user trusts it already, for it serves the page. */
