@@ -41,7 +41,10 @@ public final class ApiException extends RuntimeException {
       List<FieldError> errors,
       @Nullable Duration clockSkew,
       @Nullable JsonObject problem) {
-    super(describe(status, code, detail, errors, clockSkew));
+    super(
+        isWaiting(code, problem)
+            ? code + ": you have asked to join, and an admin must still approve that"
+            : describe(status, code, detail, errors, clockSkew));
     this.status = status;
     this.code = code;
     this.detail = detail;
@@ -64,6 +67,24 @@ public final class ApiException extends RuntimeException {
   @Internal
   public static boolean hasCode(Throwable failure, String code) {
     return failure instanceof ApiException refusal && refusal.code.equals(code);
+  }
+
+  /** Whether a node refuses the user because no admin has approved the user yet. */
+  @Internal
+  public static boolean isWaiting(Throwable failure) {
+    return failure instanceof ApiException refusal && isWaiting(refusal.code, refusal.problem);
+  }
+
+  private static boolean isWaiting(String code, @Nullable JsonObject problem) {
+    return code.equals("not_invited")
+        && problem != null
+        && "waiting".equals(problem.getValue("reason"));
+  }
+
+  /** Whether the user has done this too often today, so that a retry is of no use. */
+  @Internal
+  public boolean isDailyLimit() {
+    return code.equals("rate_limited") && "daily_limit".equals(problem().getValue("reason"));
   }
 
   /** Whether the node would refuse the same request again. */

@@ -225,11 +225,12 @@ public final class GroupClient {
   @Internal
   public static boolean isFull(GroupState state) {
     return state.group().kind() != ChatKind.NETWORK
-        && state.users().values().stream().filter(Membership::isMember).count() >= MAX_MEMBERS;
+        && state.withoutNode().users().values().stream().filter(Membership::isMember).count()
+            >= MAX_MEMBERS;
   }
 
   private static Malformed full() {
-    return new Malformed("a group or channel can have at most " + MAX_MEMBERS + " members");
+    return new Malformed("a group can have at most " + MAX_MEMBERS + " members");
   }
 
   /** See {@link OpStore#added}. */
@@ -402,7 +403,7 @@ public final class GroupClient {
             ops -> {
               GroupState state = GroupState.of(ops);
               Map<Address, Role> members =
-                  state.users().entrySet().stream()
+                  state.withoutNode().users().entrySet().stream()
                       .filter(user -> user.getValue().isMember())
                       .filter(user -> !user.getKey().equals(requests.address()))
                       .filter(user -> !without.contains(user.getKey()))

@@ -46,7 +46,7 @@ public final class Retries {
 
   /** Whether the same request may succeed later, because the node is away or busy. */
   public static boolean isTemporary(Throwable failure) {
-    if (failure instanceof ApiException refusal) {
+    if (failure instanceof ApiException refusal && !refusal.isDailyLimit()) {
       int status = refusal.status();
       // An application answers 404 while the node that it embeds is not mounted.
       boolean isAbsent = status == 404 && refusal.code().isEmpty();

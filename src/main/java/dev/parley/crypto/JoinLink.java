@@ -63,6 +63,19 @@ public final class JoinLink {
   }
 
   /**
+   * A link with approval. Everybody who can read the network's roster can compute it.
+   *
+   * @param expires the value of the invitation's term
+   */
+  @Internal
+  public static JoinLink withApproval(URI node, Hash network, long expires) {
+    ByteBuffer input =
+        ByteBuffer.allocate(Hash.LENGTH + Long.BYTES).put(network.view()).putLong(expires);
+    return of(
+        node, Form.NETWORK, hash("parley/poster/1", input.array()), lead(Form.NETWORK, network));
+  }
+
+  /**
    * A link that nobody can compute again.
    *
    * @param to the maker's address, the group's id or the network id

@@ -2,6 +2,7 @@ package dev.parley.protocol;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,19 @@ public record GroupState(
       }
     }
     return 0;
+  }
+
+  /** The group as people see it: the node that has created a listed group is no member of it. */
+  public GroupState withoutNode() {
+    if (group == null || !group.isListed()) {
+      return this;
+    }
+    Map<Address, Membership> people = new HashMap<>(users);
+    people
+        .values()
+        .removeIf(its -> its.grants().stream().anyMatch(add -> add.place().depth() == 0));
+    return new GroupState(
+        group, titled, heads, counting, limitedOps, revokers, leaves, people, limited);
   }
 
   /** Whether this is a channel in which all members may respond. */

@@ -496,9 +496,9 @@ public final class ChatClient {
 
   /**
    * Those of the given requests that are not from strangers: dialogs with a fellow member, and
-   * groups and channels to which one has added the user. Fellow members are the members of the
-   * groups, but not channels, that the user has accepted, and the people of the user's private
-   * network. Show these chats with the accepted ones.
+   * groups and channels to which one has added the user, or that are listed. Fellow members are the
+   * members of the groups, but not channels, that the user has accepted, and the people of the
+   * user's private network. Show these chats with the accepted ones.
    */
   @Internal
   public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {

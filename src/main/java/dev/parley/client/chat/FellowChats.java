@@ -57,8 +57,20 @@ record FellowChats(EncryptedClient client) {
       KeyChanges changes = await(client.keyChanges());
       strangers.removeIf(key -> changes.wasIn(key) && changes.isRetired(key));
     }
-    starters.values().removeAll(strangers);
+    starters
+        .entrySet()
+        .removeIf(
+            one -> strangers.contains(one.getValue()) && !isListedBy(one.getValue(), one.getKey()));
     return Set.copyOf(starters.keySet());
+  }
+
+  /**
+   * Whether a node of the network has let the user into a listed group. Anybody can sign the term.
+   */
+  private boolean isListedBy(Address starter, Recipient chat) {
+    return chat instanceof Recipient.Group group
+        && ownGroup(group.chat()).filter(state -> state.group().isListed()).isPresent()
+        && await(client.keyChanges()).wasNode(starter);
   }
 
   /** The groups that the user has accepted and is in, without channels. */

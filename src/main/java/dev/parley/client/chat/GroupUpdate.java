@@ -19,7 +19,8 @@ import java.util.function.Function;
  * has taken effect. Making and revoking links are none.
  *
  * @param op the signed op that made it
- * @param actor the author of the op; for a join, the maker of the link
+ * @param actor the author of the op; for a join, the maker of the link, or in a listed group the
+ *     newcomer
  */
 public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
@@ -27,7 +28,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
   public enum Action {
     CREATED,
     ADDED,
-    /** The op's target came by a link. */
+    /** The op's target came by a link, or has joined a listed group. */
     JOINED,
     MADE_ADMIN,
     MADE_MEMBER,
@@ -46,6 +47,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
   /**
    * Empty if the op does not count, for example because its author was not an admin.
    *
+   * @param state without the node of a listed group
    * @param ops all ops of the group
    */
   static Optional<GroupUpdate> of(MemberOp op, GroupState state, List<MemberOp> ops) {
@@ -53,7 +55,16 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     if (!tookEffect || op.role().isLimited()) {
       return Optional.empty();
     }
-    if (state.limitedOps().contains(op.key())) {
+    boolean isJoin = state.limitedOps().contains(op.key());
+    boolean isByNode = !state.users().containsKey(op.author()) && op.type() != OpType.SET_TITLE;
+    if (state.group().isListed() && (isJoin || isByNode)) {
+      // The node's upkeep is no news, but all members must see whom it lets in.
+      return op.type() == OpType.ADD
+              && state.users().containsKey(op.target())
+              && roleBefore(op, state) == null
+          ? Optional.of(new GroupUpdate(Action.JOINED, op, op.target()))
+          : Optional.empty();
+    } else if (isJoin) {
       Address maker = state.limited().get(op.prev().get(0)).maker();
       return roleBefore(op, state) == null
           ? Optional.of(new GroupUpdate(Action.JOINED, op, maker))
@@ -116,7 +127,10 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return switch (action) {
       case CREATED -> who + " created the group.";
       case ADDED -> who + " added " + name.apply(op.target()) + '.';
-      case JOINED -> name.apply(op.target()) + " joined with " + possessive(who) + " link.";
+      case JOINED ->
+          actor.equals(op.target())
+              ? who + " joined."
+              : name.apply(op.target()) + " joined with " + possessive(who) + " link.";
       case MADE_ADMIN -> who + " made " + name.apply(op.target()) + " an admin.";
       case MADE_MEMBER -> who + " made " + name.apply(op.target()) + " a member.";
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';

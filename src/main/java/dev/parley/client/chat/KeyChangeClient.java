@@ -48,7 +48,8 @@ public final class KeyChangeClient {
   /**
    * Locks the user's key out of every node, and goes on with a new one. The new key becomes admin
    * wherever the old one is, and gets its name, picture, shared settings, dialogs and history.
-   * Other groups need their admins to {@link #putInPlace put it in}.
+   * Other closed groups need their admins to {@link #putInPlace put it in}. The listed ones are
+   * {@link dev.parley.client.network.NetworkClient#joinDue due}.
    *
    * <p>Save the new key and its secrets first. If the call fails or the program ends, call it again
    * with the same key. Afterwards use a client with that key.
@@ -178,10 +179,12 @@ public final class KeyChangeClient {
         });
   }
 
-  /** The ops that put a new key in; none if the user can do nothing. */
+  /**
+   * The ops that put a new key in; none if the user can do nothing, or the group's node does it.
+   */
   private List<Change> plan(GroupState state, NewKey change, KeyChanges changes) {
     Grant power = state.membership(chat.address()).seniorGrant();
-    if (power == null) {
+    if (power == null || state.group().isListed()) {
       return List.of();
     }
     Membership old = state.membership(change.old());

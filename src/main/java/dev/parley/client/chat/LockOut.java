@@ -151,6 +151,10 @@ final class LockOut {
   private void leaveGroup(Hash chat) {
     GroupClient groups = leaving.groups();
     GroupState state = GroupState.of(await(groups.ops(chat)));
+    if (state.group().isListed()) {
+      // Its node removes the old key. A leave would tell the new one not to return.
+      return;
+    }
     boolean passesRole =
         state.membership(old.address()).isAdmin() && !state.membership(next.address()).isAdmin();
     Change add = Change.add(next.address(), Role.ADMIN);
@@ -295,6 +299,7 @@ final class LockOut {
         .filter(chat -> chat.peer() == null)
         .forEach(chat -> waiting.put(chat.chat(), chat.title()));
     groups.forEach(group -> waiting.remove(group.chat()));
+    await(next.network().listedGroups()).forEach(group -> waiting.remove(group.chat()));
     List<Hash> created = new ArrayList<>();
     each(groups, group -> accept(group, created));
     return new LockedOut(

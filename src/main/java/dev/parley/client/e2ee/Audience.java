@@ -8,6 +8,7 @@ import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.MemberOp;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  * Who may read a chat now, as signed ops and identities prove it.
  *
  * @param readers a dialog's users or a group's members, without those who are out of the network
+ * @param hasStrangers whether a listed group has members whom the roster does not know, or who wait
+ *     for approval. They are no readers
  * @param admins those of the readers who are admins of a channel; empty in other chats
  * @param removals see {@link Removals}; empty in a dialog
  * @param knownOps the removals, and all ops that the device has with their whole past
@@ -32,6 +35,7 @@ import java.util.stream.Stream;
 record Audience(
     Hash chat,
     SortedSet<Address> readers,
+    boolean hasStrangers,
     Set<Address> admins,
     List<Hash> removals,
     Set<Hash> knownOps,
@@ -58,6 +62,7 @@ record Audience(
     return new Audience(
         Ids.dmChat(one, other),
         users,
+        false,
         Set.of(),
         List.of(),
         Set.of(),
@@ -68,12 +73,22 @@ record Audience(
   }
 
   static Audience ofGroup(Hash chat, List<MemberOp> ops, GroupState group, Roster roster) {
-    SortedSet<Address> readers = new TreeSet<>(group.users().keySet());
-    readers.removeIf(user -> !group.membership(user).isMember() || roster.changes().isOut(user));
+    SortedSet<Address> readers = new TreeSet<>(group.withoutNode().users().keySet());
+    readers.removeIf(user -> !group.membership(user).isMember());
+    List<Address> strangers =
+        group.group().isListed()
+            ? readers.stream().filter(roster.changes()::isStranger).toList()
+            : List.of();
+    strangers.forEach(readers::remove);
+    readers.removeIf(roster.changes()::isOut);
     Set<Address> admins =
         new HashSet<>(group.group().kind() == ChatKind.CHANNEL ? readers : Set.of());
     admins.removeIf(user -> !group.membership(user).isAdmin());
-    List<Hash> removals = Removals.of(ops, group, roster);
+    // No op says that the strangers are out, but no key that they may have must fit.
+    List<Hash> removals =
+        Stream.concat(
+                Removals.of(ops, group, roster).stream(), strangers.stream().map(Audience::asId))
+            .toList();
     Set<Hash> known =
         Removals.withWholePast(Stream.concat(ops.stream(), roster.ops().stream()).toList());
     known.addAll(removals);
@@ -81,6 +96,7 @@ record Audience(
     return new Audience(
         chat,
         readers,
+        !strangers.isEmpty(),
         admins,
         removals,
         known,
@@ -88,6 +104,11 @@ record Audience(
         ByteWriter.inDomain(STATE).u8(2).sized(ids).hash(),
         group.hasHistory(ops),
         group.timer(ops));
+  }
+
+  private static Hash asId(Address user) {
+    return Hash.of(
+        ByteBuffer.allocate(Hash.LENGTH).put(Hash.LENGTH - Address.LENGTH, user.view()).array());
   }
 
   Hash state(boolean isShared) {

@@ -75,8 +75,7 @@ final class Audiences {
   /** The audience, at most a minute old. It asks for the public key of a peer that is not known. */
   Audience forReading(Recipient chat) {
     if (!(chat instanceof Recipient.Peer peer)) {
-      Hash id = chat.chat(client.address());
-      return ofGroup(id, groups.find(id), roster.view());
+      return groupForReading(chat.chat(client.address()));
     }
     Audience known = ofDialog(peer.address(), roster.view());
     if (known.state() != null || isKeyless(peer.address())) {
@@ -89,6 +88,20 @@ final class Audiences {
       // Messages can be read without the peer's key.
       return known;
     }
+  }
+
+  /** A stranger may be a newcomer, so the roster is read again after each change of the group. */
+  private Audience groupForReading(Hash chat) {
+    VerifiedGroup group = groups.find(chat);
+    Computed before = computed.get(chat);
+    Audience audience = ofGroup(chat, group, roster.view());
+    if (!audience.hasStrangers()) {
+      return audience;
+    } else if (before == null || before.group != group) {
+      roster.forget();
+    }
+    roster.find();
+    return ofGroup(chat, group, roster.view());
   }
 
   private boolean isKeyless(Address peer) {
@@ -150,9 +163,15 @@ final class Audiences {
     return to instanceof Recipient.Peer peer ? dialog(peer, network) : group(to, network);
   }
 
-  private Destination group(Recipient to, Roster network) {
+  private Destination group(Recipient to, Roster known) {
     Hash chat = to.chat(client.address());
     VerifiedGroup group = groups.forWriting(chat);
+    Roster network = known;
+    if (ofGroup(chat, group, known).hasStrangers()) {
+      // A node refuses a message for a missed removal from the roster, but not for a missed join.
+      roster.forget();
+      network = roster.forWriting();
+    }
     Audience audience = ofGroup(chat, group, network);
     if (!audience.readers().contains(client.address())) {
       throw new Malformed("you are no longer in this group");

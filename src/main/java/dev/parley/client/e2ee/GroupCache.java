@@ -33,7 +33,7 @@ public final class GroupCache {
   /** The state that follows from the kept ops of a group; null if there are none. */
   public GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
-    return ops.isEmpty() ? null : GroupState.of(ops);
+    return ops.isEmpty() ? null : GroupState.of(ops).withoutNode();
   }
 
   /** The kept ops of a group. */

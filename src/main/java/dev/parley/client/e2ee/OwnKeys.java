@@ -3,6 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Retries;
@@ -124,7 +125,7 @@ public final class OwnKeys {
   }
 
   private KeyStatus askNode() {
-    Optional<Identity> served = await(client.identity(client.address()));
+    Optional<Identity> served = servedIdentity();
     if (served.isPresent()) {
       DeviceState state = note(served.get());
       boolean isOlder = state.own().replaces(served.get(), client.nowMs());
@@ -139,6 +140,18 @@ public final class OwnKeys {
     }
     // A node may hide a newer key. But a private one loses identities by a purge or a restore.
     return await(client.node()).isPrivate() ? publishAgain(state) : new KeyStatus.Unpublished(true);
+  }
+
+  /** Who waits for approval can read nothing, but may publish an identity. */
+  private Optional<Identity> servedIdentity() {
+    try {
+      return await(client.identity(client.address()));
+    } catch (ApiException e) {
+      if (ApiException.isWaiting(e)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   private DeviceState note(Identity identity) {

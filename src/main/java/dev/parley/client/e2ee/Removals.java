@@ -6,6 +6,7 @@ import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,6 +50,10 @@ final class Removals {
     for (Membership membership : state.users().values()) {
       membership.grants().forEach(add -> ids.add(state.revokers().get(add.place().op())));
     }
+    // The users may lack the creator of a listed group.
+    ops.stream()
+        .filter(op -> op.type() == OpType.CREATE)
+        .forEach(create -> ids.add(state.revokers().get(create.key())));
     return ops.stream().filter(op -> ids.contains(op.key())).toList();
   }
 

@@ -27,6 +27,7 @@ import java.util.function.Predicate;
 /**
  * The state of a group, computed from its signed ops without trusting the node.
  *
+ * @param state without the node of a listed group
  * @param history the ops that it was computed from
  */
 record VerifiedGroup(GroupState state, History history) {
@@ -34,7 +35,7 @@ record VerifiedGroup(GroupState state, History history) {
   private static final int MAX_VOID_JOINS = 1_000;
 
   static VerifiedGroup of(History history) {
-    GroupState state = GroupState.of(history.ops());
+    GroupState state = GroupState.of(history.ops()).withoutNode();
     if (state.group() == null) {
       throw new UntrustedAnswerException("it lacks the op that created the group");
     }
@@ -107,8 +108,12 @@ record VerifiedGroup(GroupState state, History history) {
   private Member member(Address user, Map<Address, Address> makers, int rank, ReadPosition read) {
     Membership its = state.membership(user);
     Grant origin = its.origin();
-    Address inviter =
-        state.limitedOps().contains(origin.place().op()) ? makers.get(origin.by()) : null;
+    boolean isJoin = state.limitedOps().contains(origin.place().op());
+    if (state.group().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
+      // Neither the open link nor the node is somebody who has invited the user.
+      return new Member(user, its.role(), its.since(), user, null, rank, read);
+    }
+    Address inviter = isJoin ? makers.get(origin.by()) : null;
     return new Member(user, its.role(), its.since(), origin.by(), inviter, rank, read);
   }
 

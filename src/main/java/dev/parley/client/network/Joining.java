@@ -105,7 +105,7 @@ final class Joining {
     }
     long joined = post(preview, role);
     if (preview.group() != null) {
-      accept(preview.group().chat(), joined);
+      accept(client, preview.group().chat(), joined);
     }
     return preview;
   }
@@ -142,7 +142,7 @@ final class Joining {
   }
 
   /** The stamp of the last op; 0 if the newcomer was in already. */
-  private static long stamp(JsonObject json) {
+  static long stamp(JsonObject json) {
     AnswerReader.requireAccepted(json);
     List<JsonObject> results = AnswerReader.objects(json, "results");
     if (results.isEmpty()) {
@@ -154,9 +154,9 @@ final class Joining {
   }
 
   /** A read position accepts the group, so that it is no message request. */
-  private void accept(Hash group, long joined) {
+  static void accept(ParleyClient client, Hash group, long joined) {
     // An earlier attempt may have lost its answer, and left the group a request.
-    long since = joined != 0 ? joined : joinedEarlier(group);
+    long since = joined != 0 ? joined : joinedEarlier(client, group);
     if (since != 0) {
       // The user is in, whatever happens to this request.
       await(client.markRead(new Recipient.Group(group), since).otherwiseEmpty());
@@ -165,7 +165,7 @@ final class Joining {
   }
 
   /** The stamp of the user's join; 0 if the node does not tell it. */
-  private long joinedEarlier(Hash group) {
+  private static long joinedEarlier(ParleyClient client, Hash group) {
     return await(
         client
             .groups()

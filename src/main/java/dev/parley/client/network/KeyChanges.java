@@ -13,6 +13,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,13 +49,18 @@ public final class KeyChanges {
   /** The admins' invitations that replace each key, oldest first. */
   private final Map<Address, List<Replacement>> replacements;
 
+  /** The joins by links with approval. */
+  private final Set<Hash> requests;
+
   private record Replacement(Address admin, Set<Address> joined, Set<Hash> joins) {}
 
   private KeyChanges(
       GroupState state,
       boolean countsRemovals,
       Map<Address, Map<Address, Boolean>> successors,
-      Map<Address, List<Replacement>> replacements) {
+      Map<Address, List<Replacement>> replacements,
+      Set<Hash> requests) {
+    this.requests = requests;
     this.state = state;
     this.countsRemovals = countsRemovals;
     this.successors = successors;
@@ -97,12 +104,24 @@ public final class KeyChanges {
         by.joins().add(op.key());
       }
     }
-    return new KeyChanges(state, true, successors, replacements);
+    return new KeyChanges(state, true, successors, replacements, requests(ops, state));
+  }
+
+  private static Set<Hash> requests(List<MemberOp> ops, GroupState state) {
+    Set<Hash> links =
+        ops.stream()
+            .filter(op -> op.terms().has(Term.APPROVAL) && !state.limitedOps().contains(op.key()))
+            .map(MemberOp::key)
+            .collect(Collectors.toSet());
+    return ops.stream()
+        .filter(op -> state.limitedOps().contains(op.key()) && links.contains(op.prev().get(0)))
+        .map(MemberOp::key)
+        .collect(Collectors.toSet());
   }
 
   /** For use outside the network: a stolen key is stolen everywhere, but a removal is not. */
   public KeyChanges elsewhere() {
-    return new KeyChanges(state, false, successors, replacements);
+    return new KeyChanges(state, false, successors, replacements, requests);
   }
 
   /** Whether a key has named a successor, or an admin has replaced it. */
@@ -120,13 +139,32 @@ public final class KeyChanges {
         .anyMatch(grant -> grant.isOpen() && !isJoin(grant));
   }
 
-  /** Whether signed ops show that a key is no longer in. A key that they don't name is not out. */
+  /** Whether signed ops show that a key is not in. A key that they don't name is not out. */
   public boolean isOut(Address key) {
-    return isRetired(key) || countsRemovals && isRemoved(key);
+    return isRetired(key) || countsRemovals && (isRemoved(key) || isWaiting(key));
   }
 
   public boolean isIn(Address key) {
-    return wasIn(key) && !isRetired(key) && !isRemoved(key);
+    return !isRetired(key) && !isRemoved(key) && !isStranger(key);
+  }
+
+  /** Whether a key has come only by links with approval, and no admin has decided yet. */
+  boolean isWaiting(Address key) {
+    return wasIn(key) && isStranger(key);
+  }
+
+  /** Whether a key is unknown or waits for approval, and no op has put it out. */
+  public boolean isStranger(Address key) {
+    return !isRetired(key)
+        && !isRemoved(key)
+        && state.membership(key).grants().stream()
+            .allMatch(grant -> requests.contains(grant.place().op()));
+  }
+
+  /** Whether a key is or was a node of the network. */
+  public boolean wasNode(Address key) {
+    return state.limited().values().stream()
+        .anyMatch(add -> add.role() == Role.NODE && add.key().equals(key));
   }
 
   private boolean isJoin(Grant grant) {

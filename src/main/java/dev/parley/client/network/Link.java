@@ -15,6 +15,7 @@ import java.util.Locale;
  * @param author who signed that op: the maker, or a node that let a successor in
  * @param expires {@link #NO_LIMIT} if it never does
  * @param uses how many may join by it, or {@link #NO_LIMIT}
+ * @param needsApproval whether those who come by it wait for an admin
  * @param group in the network's list, the group that the link leads to; otherwise null
  * @param ended since when it is not live; 0 if it is live, or if that is not known
  * @param joined at most 100 of those who came by it
@@ -31,6 +32,7 @@ public record Link(
     int used,
     boolean forNodes,
     boolean forAdmin,
+    boolean needsApproval,
     Hash group,
     State state,
     long ended,

@@ -115,6 +115,14 @@ public final class LinkClient {
     return procedures.call(() -> maker.forNetwork(options, Terms.NONE));
   }
 
+  /**
+   * The live link with approval: whoever joins by it waits for an admin. Every member can compute
+   * it. If there is none, it makes one, which only an admin can.
+   */
+  public Future<NewLink> withApproval() {
+    return procedures.call(maker::withApproval);
+  }
+
   /** Makes a link by which another node joins the private network. It is for admins. */
   public Future<NewLink> forNode(LinkOptions options) {
     return procedures.call(() -> maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES)));
@@ -132,7 +140,10 @@ public final class LinkClient {
         () -> lists.links(chat, link -> true).stream().sorted(newestFirst).toList());
   }
 
-  /** The secrets of those links that the user has made, on any device, by {@link Link#address}. */
+  /**
+   * The secrets of the links with approval, and of those that the user has made on any device, by
+   * {@link Link#address}.
+   */
   public Future<Map<Address, JoinLink>> recover(List<Link> links) {
     return procedures.call(() -> recover(lists.network().orElse(null), links));
   }

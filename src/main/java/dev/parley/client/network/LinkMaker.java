@@ -9,12 +9,15 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import java.net.URI;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -36,7 +39,7 @@ final class LinkMaker {
   }
 
   NewLink forPerson(LinkOptions options, Terms more) {
-    return forPerson(asAdmin(), options, more);
+    return forPerson(asAdmin(lists.requireNetwork()), options, more);
   }
 
   /** The root key is nobody to talk to, so its link leads to the network alone. */
@@ -47,12 +50,44 @@ final class LinkMaker {
   }
 
   NewLink forNetwork(LinkOptions options, Terms more) {
-    Network network = asAdmin();
+    Network network = asAdmin(lists.requireNetwork());
     return intoNetwork(network, Form.NETWORK, network.id(), options, more);
   }
 
-  private Network asAdmin() {
+  NewLink withApproval() {
     Network network = lists.requireNetwork();
+    return liveWithApproval(network).orElseGet(() -> makeWithApproval(asAdmin(network)));
+  }
+
+  private NewLink makeWithApproval(Network network) {
+    LinkOptions options = LinkOptions.APPROVAL;
+    long expires = client.requests().nextTs() + options.lifetime().toMillis();
+    NewLink made = withApproval(network, expires, options.uses());
+    add(network.id(), made, Terms.NONE.with(Term.APPROVAL));
+    return made;
+  }
+
+  private NewLink withApproval(Network network, long expires, long uses) {
+    JoinLink link = JoinLink.withApproval(publicUrl(network), network.id(), expires);
+    return new NewLink(link, expires, (int) Math.min(uses, Integer.MAX_VALUE), false, false, true);
+  }
+
+  /** The one that lasts longest. A node lists only their own links to members, so it reads ops. */
+  private Optional<NewLink> liveWithApproval(Network network) {
+    List<MemberOp> ops = await(client.groups().ops(network.id()));
+    GroupState roster = GroupState.of(ops);
+    return ops.stream()
+        .filter(op -> op.terms().has(Term.APPROVAL) && roster.membership(op.author()).isAdmin())
+        .flatMap(op -> Stream.ofNullable(roster.limited().get(op.key())))
+        .filter(add -> add.isOpen() && add.expires() > client.nowMs() && add.used() < add.uses())
+        .flatMap(
+            add ->
+                Stream.of(withApproval(network, add.expires(), add.uses()))
+                    .filter(link -> address(link).equals(add.key())))
+        .max(Comparator.comparingLong(NewLink::expires));
+  }
+
+  private static Network asAdmin(Network network) {
     if (!network.isAdmin()) {
       throw new Malformed("only an admin of the network can invite people into it");
     }
@@ -68,6 +103,9 @@ final class LinkMaker {
 
   NewLink forGroup(Hash group, LinkOptions options) {
     Network network = lists.network().orElse(null);
+    if (network != null && lists.listedIds().contains(group)) {
+      throw new Malformed("a listed group has no links: everybody in the network can join it");
+    }
     NewLink made = derive(network, Form.GROUP, group, options, Terms.NONE);
     add(group, made, Terms.NONE);
     if (network != null && network.isAdmin()) {
@@ -101,7 +139,7 @@ final class LinkMaker {
     long expires = client.requests().nextTs() + options.lifetime().toMillis();
     JoinLink link = derive(network, form, to, expires);
     boolean membersOnly = network != null && !network.isAdmin();
-    return new NewLink(link, expires, options.uses(), membersOnly, more.has(Term.ADMIN));
+    return new NewLink(link, expires, options.uses(), membersOnly, more.has(Term.ADMIN), false);
   }
 
   private JoinLink derive(Network network, Form form, Bytes to, long expires) {
@@ -109,12 +147,15 @@ final class LinkMaker {
   }
 
   /**
-   * The link with its secret; empty unless this user's key has derived it.
+   * The link with its secret; empty unless it has approval, or this user's key has derived it.
    *
    * @param network null at a node that is not private
    */
   Optional<JoinLink> recover(Network network, Link link) {
-    if (!link.maker().equals(client.address())) {
+    if (link.needsApproval()) {
+      return Optional.of(JoinLink.withApproval(publicUrl(network), link.chat(), link.expires()))
+          .filter(candidate -> candidate.key().address().equals(link.address()));
+    } else if (!link.maker().equals(client.address())) {
       return Optional.empty();
     }
     Hash group = link.group() == null ? link.chat() : link.group();

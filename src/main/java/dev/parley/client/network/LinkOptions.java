@@ -22,6 +22,9 @@ public record LinkOptions(int uses, Duration lifetime) {
   /** The default of a link for a node: 1 use and 1 day. */
   public static final LinkOptions NODE = new LinkOptions(1, Duration.ofDays(1));
 
+  /** Those of a link with approval, which may hang on a notice board. */
+  static final LinkOptions APPROVAL = new LinkOptions(500, LONGEST);
+
   public LinkOptions {
     if (uses < 1) {
       throw new Malformed("a link needs at least 1 use");

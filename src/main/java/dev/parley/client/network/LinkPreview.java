@@ -26,8 +26,10 @@ public record LinkPreview(
    *
    * @param chat the network id, or the id of the group
    * @param add the op that made the link
+   * @param needsApproval whether a newcomer waits for an admin
    */
-  public record Destination(Hash chat, ChatKind kind, String title, int members, Hash add) {}
+  public record Destination(
+      Hash chat, ChatKind kind, String title, int members, Hash add, boolean needsApproval) {}
 
   public LinkPreview {
     nodes = List.copyOf(nodes);

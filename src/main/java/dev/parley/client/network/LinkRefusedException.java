@@ -24,6 +24,8 @@ public final class LinkRefusedException extends RuntimeException {
     REMOVED(
         "You were removed or have left, so this link does not work for you. Ask %s to add you again."),
     GROUP_FULL("This group is full. Ask %s to make room."),
+    /** The link needs approval, and the list of those who wait is full. */
+    TOO_MANY_WAITING("Too many people are waiting for approval. Tell %s, and try again later."),
     /** The link leads into a group, but not into the private network that the group is in. */
     MEMBERS_ONLY(
         "This link is only for people who are in the network already. Ask %s which admin can invite you."),

@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reads the node's lists of links, members and groups. They need none of a group's ops. */
 final class Lists {
@@ -159,6 +160,30 @@ final class Lists {
                 "/network/successors" + SignedRequests.page(PAGE / 2, after),
                 json -> new Page<>(AnswerReader.plainOps(json, network), json.getString("next"))),
         op -> GroupOp.of(op).successor() != null);
+  }
+
+  /** None at a node that is not private. */
+  List<ListedGroup> listedGroups() {
+    try {
+      return all(
+          after -> get("/network/groups" + SignedRequests.page(PAGE, after), Lists::listedGroups),
+          group -> true);
+    } catch (ApiException e) {
+      if (e.code().equals("not_found")) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  private static Page<ListedGroup> listedGroups(JsonObject json) {
+    return new Page<>(
+        AnswerReader.objects(json, "groups").stream().map(NetworkAnswers::listedGroup).toList(),
+        json.getString("next"));
+  }
+
+  Set<Hash> listedIds() {
+    return listedGroups().stream().map(ListedGroup::chat).collect(Collectors.toSet());
   }
 
   /** The user's groups and channels. */

@@ -12,6 +12,7 @@ import java.util.List;
  * @param id the chat id of its roster
  * @param name not escaped
  * @param root the address of its root key, which belongs to no person
+ * @param waiting those who wait for an admin's approval. They do not count as people
  * @param role the user's
  * @param stored how many bytes the node stores for the user
  */
@@ -20,12 +21,14 @@ public record Network(
     String name,
     Address root,
     int people,
+    List<Address> waiting,
     Role role,
     long stored,
     NetworkSettings settings,
     List<NetworkNode> nodes) {
 
   public Network {
+    waiting = List.copyOf(waiting);
     nodes = List.copyOf(nodes);
   }
 

@@ -37,7 +37,8 @@ final class NetworkAnswers {
             RecordJson.kind(json),
             json.getString("title", ""),
             RecordJson.number(json, "members").intValue(),
-            hash(json, "op_id"));
+            hash(json, "op_id"),
+            json.getBoolean("approval", false));
   }
 
   /** The field {@code inviter}, with a verified name; null if there is none. */
@@ -117,6 +118,7 @@ final class NetworkAnswers {
         json.getString("name", ""),
         address(json, "root"),
         RecordJson.number(json, "people").intValue(),
+        strings(json, "waiting").stream().map(Address::parse).toList(),
         RecordJson.constant(Role.class, text(json, "role"), "role"),
         number(json, "stored", 0),
         new NetworkSettings(
@@ -125,6 +127,17 @@ final class NetworkAnswers {
             settings.getLong("quota"),
             settings.getLong("largest_file")),
         nodes(json));
+  }
+
+  static ListedGroup listedGroup(JsonObject json) {
+    return new ListedGroup(
+        hash(json, "chat_id"),
+        RecordJson.kind(json),
+        json.getString("title", ""),
+        RecordJson.number(json, "members").intValue(),
+        RecordJson.number(json, "admins").intValue(),
+        json.getBoolean("everyone", false),
+        RecordJson.constant(ListedGroup.State.class, text(json, "state"), "state"));
   }
 
   /** The ids are computed here, so a node can name only groups that this key has created. */
@@ -174,6 +187,7 @@ final class NetworkAnswers {
         RecordJson.number(json, "used").intValue(),
         json.getBoolean("for_nodes", false),
         json.getBoolean("admin", false),
+        json.getBoolean("approval", false),
         group == null ? null : Hash.parse(group),
         RecordJson.constant(Link.State.class, text(json, "state"), "state"),
         number(json, "ended", 0),

@@ -3,6 +3,7 @@ package dev.parley.client.network;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
@@ -11,6 +12,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -34,7 +36,7 @@ import java.util.function.Function;
 /**
  * Reads the private network that a node is in, and lets its admins change it. Thread-safe.
  *
- * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
+ * <p>At a local or open node, there are no listed groups, and most other methods fail with {@link
  * NotPrivateException}.
  */
 public final class NetworkClient {
@@ -42,11 +44,13 @@ public final class NetworkClient {
   private final ParleyClient client;
   private final Procedures procedures;
   private final Lists lists;
+  private final ListedGroups listed;
 
   private NetworkClient(ParleyClient client) {
     this.client = client;
     this.procedures = client.procedures();
     this.lists = new Lists(client);
+    this.listed = new ListedGroups(client, lists);
   }
 
   /** Uses the client's key and nodes. */
@@ -97,7 +101,11 @@ public final class NetworkClient {
 
   private List<Colleague> colleagues(Network network) {
     List<Member> members =
-        lists.members(network.id(), member -> !member.address().equals(network.root()));
+        lists.members(
+            network.id(),
+            member ->
+                !member.address().equals(network.root())
+                    && !network.waiting().contains(member.address()));
     Map<Address, Identity> identities =
         await(client.identities(members.stream().map(Member::address).toList()));
     return members.stream()
@@ -135,7 +143,7 @@ public final class NetworkClient {
         });
   }
 
-  /** Whether a key is an admin or a member of the network. */
+  /** Whether a key is an admin or a member of the network, or waits for approval. */
   public Future<Boolean> isPerson(Address address) {
     return procedures.call(
         () -> !lists.membersAmong(lists.requireNetwork().id(), Set.of(address)).isEmpty());
@@ -153,11 +161,77 @@ public final class NetworkClient {
     return send(network -> Change.add(address, role));
   }
 
+  /** Whether the user has come by a link with approval, and still waits for an admin. */
+  public Future<Boolean> isWaiting() {
+    return find()
+        .map(false)
+        .recover(
+            failure ->
+                ApiException.isWaiting(failure)
+                    ? Future.succeededFuture(true)
+                    : Future.failedFuture(failure));
+  }
+
+  /** Lets in one of {@link Network#waiting}; it is for admins. {@link #remove} declines. */
+  public Future<Receipt> approve(Address address) {
+    return send(
+        network -> {
+          if (!network.waiting().contains(address)) {
+            throw new Malformed(address + " does not wait for approval");
+          }
+          return Change.add(address, Role.MEMBER);
+        });
+  }
+
+  /** The groups that everybody in the network may join, ordered by id. */
+  public Future<List<ListedGroup>> listedGroups() {
+    return procedures.call(lists::listedGroups);
+  }
+
+  /**
+   * Creates a listed group, with the user as an admin.
+   *
+   * @param kind {@link ChatKind#CHANNEL} for an announcement group
+   * @param history whether new members see earlier messages
+   * @param forEveryone see {@link #setForEveryone}. If that is not allowed, no group is created
+   */
+  public Future<ListedGroup> createListed(
+      ChatKind kind, String title, boolean history, boolean forEveryone) {
+    return procedures.call(() -> listed.create(kind, title, history, forEveryone));
+  }
+
+  /**
+   * Joins a listed group, and accepts it.
+   *
+   * @return fails with {@link Malformed} if the user is banned, or the group is full
+   */
+  public Future<Void> joinListed(Hash group) {
+    return procedures.run(() -> listed.join(group));
+  }
+
+  /** The same, but the result is false if the node refuses the user. */
+  public Future<Boolean> tryToJoinListed(Hash group) {
+    return procedures.call(() -> listed.tryToJoin(group));
+  }
+
+  /**
+   * Joins the listed groups that the user belongs in, and returns them: those for everyone, and
+   * those that an earlier key was in. The client never calls it by itself.
+   */
+  public Future<List<ListedGroup>> joinDue() {
+    return procedures.call(listed::joinDue);
+  }
+
+  /** Sets whether all people join a listed group on arrival; it is for admins. Up to 16 can be. */
+  public Future<Receipt> setForEveryone(Hash group, boolean isOn) {
+    return procedures.call(() -> listed.setForEveryone(group, isOn));
+  }
+
   /**
    * Removes a person or a node, who then comes back only by {@link #add}. It ends the links that
-   * they made or came by; people who came by these links stay. With a node go the other nodes that
-   * came by its link. If the person has named a successor, that key is removed. It may fail with
-   * {@link ManyJoinsException}.
+   * they made or came by, but not one with approval that they came by; people who came by these
+   * links stay. With a node go the other nodes that came by its link. If the person has named a
+   * successor, that key is removed. It may fail with {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
     return procedures.call(() -> removal(address).withLink());

@@ -28,6 +28,16 @@ public final class OwnGroups {
     return client.procedures().call(lists::groups);
   }
 
+  /** The same without the listed groups, whose node removes those who are out of the network. */
+  public Future<List<Conversation>> closed() {
+    return client.procedures().call(this::findClosed);
+  }
+
+  private List<Conversation> findClosed() {
+    Set<Hash> listed = lists.listedIds();
+    return lists.groups().stream().filter(group -> !listed.contains(group.chat())).toList();
+  }
+
   public Future<Boolean> isAdmin(Hash group) {
     return client.procedures().call(() -> !lists.members(group, this::isUserAsAdmin).isEmpty());
   }

@@ -91,7 +91,10 @@ final class Removal {
     ownLinks().forEach(link -> revoker.revoke(link, false));
   }
 
-  /** The links that the target came by, and that it could use again. Who leaves ends none. */
+  /**
+   * The links that the target came by, and that it could use again without approval. Who leaves
+   * ends none.
+   */
   private List<Link> ownLinks() {
     if (network.hasNode(target)) {
       List<Address> used = orNoneIfFlooded(() -> linksOfNode(GroupState.of(rosterOps())));
@@ -109,7 +112,7 @@ final class Removal {
             link.joined().contains(target)
                 || changes.followers(link.joined()).contains(target)
                 || addedBy.equals(Optional.of(link.address()));
-    return links(cameBy.and(link -> link.state() == Link.State.LIVE));
+    return links(cameBy.and(link -> link.state() == Link.State.LIVE && !link.needsApproval()));
   }
 
   /** The nodes that are in only by a link of the target, which may have signed their joins. */
@@ -231,7 +234,7 @@ final class Removal {
             .filter(key -> entries(roster.membership(key)).stream().anyMatch(isByInviter))
             .toList();
     return withFollowers(guests, changes)
-        .filter(key -> !key.equals(target) && changes.isIn(key))
+        .filter(key -> !key.equals(target) && (changes.isIn(key) || changes.isWaiting(key)))
         // Admins are last: removing one may be refused.
         .sorted(Comparator.comparing(key -> roster.membership(key).isAdmin()))
         .toList();

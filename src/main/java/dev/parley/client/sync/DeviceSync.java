@@ -201,7 +201,9 @@ public final class DeviceSync {
     if (!ApiException.hasCode(failure, "not_invited") || network == null) {
       return false;
     } else if (!lostJoins.isLost(network, (ApiException) failure)) {
-      lostJoins.forget(network);
+      if (!ApiException.isWaiting(failure)) {
+        lostJoins.forget(network);
+      }
       return false;
     }
     lostJoins.tryLink(network);

@@ -8,6 +8,7 @@ import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
+import dev.parley.client.network.NetworkClient;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Bytes;
@@ -23,8 +24,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Notices that a node has lost a join of the user, and tries the link again by which she came. If
- * that has ended, the device of an admin can hand her join back. Thread-safe.
+ * Notices that a node has lost a join of the user, and tries the link again by which she came, or
+ * joins a listed group again. If the link has ended, the device of an admin can hand her join back.
+ * Thread-safe.
  */
 final class LostJoins {
 
@@ -67,6 +69,10 @@ final class LostJoins {
 
   /** Whether the node knows of no later removal, although the user's ops say that she is in. */
   boolean isLost(Hash chat, ApiException refusal) {
+    if (ApiException.isWaiting(refusal)) {
+      // The node may have lost the approval.
+      return client.knownKeyChanges().isIn(client.plain().address());
+    }
     GroupState known = client.knownGroupState(chat);
     boolean knowsRemoval = refusal.problem().containsKey("reason");
     if (known == null) {
@@ -109,6 +115,10 @@ final class LostJoins {
 
   /** Returns whether the user is in again. */
   boolean tryLink(Hash chat) {
+    GroupState known = client.knownGroupState(chat);
+    if (known != null && known.group().isListed()) {
+      return await(NetworkClient.of(client.plain()).tryToJoinListed(chat));
+    }
     Bytes link = links.child(chat.toHex()).read();
     if (link.isEmpty()) {
       return false;

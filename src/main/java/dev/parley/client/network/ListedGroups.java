@@ -1,0 +1,141 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
+import dev.parley.client.Change;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Retries;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/** Creates and joins listed groups. The node signs these ops. The methods block. */
+final class ListedGroups {
+
+  private static final int MAX_FOR_EVERYONE = 16;
+
+  private final ParleyClient client;
+  private final Lists lists;
+
+  ListedGroups(ParleyClient client, Lists lists) {
+    this.client = client;
+    this.lists = lists;
+  }
+
+  ListedGroup create(ChatKind kind, String title, boolean history, boolean forEveryone) {
+    Network network = lists.requireNetwork();
+    if (forEveryone) {
+      requireAdmin(network);
+      requireRoom(forEveryone(lists.listedGroups()));
+    }
+    byte[] nonce = new byte[Limits.NONCE_BYTES];
+    SharedRandom.INSTANCE.nextBytes(nonce);
+    JsonObject body =
+        JsonObject.of("kind", kind.toString(), "title", title, "nonce", Bytes.of(nonce).toHex());
+    if (history) {
+      body.put(
+          "terms",
+          Base64.getEncoder().encodeToString(Terms.NONE.with(Term.HISTORY, 1).bytes().view()));
+    }
+    ListedGroup made =
+        await(client.requests().query("/network/groups", body, NetworkAnswers::listedGroup));
+    Joining.accept(client, made.chat(), 0);
+    if (forEveryone) {
+      setForEveryone(made.chat(), true);
+    }
+    return new ListedGroup(
+        made.chat(), kind, title, made.members(), made.admins(), forEveryone, made.state());
+  }
+
+  void join(Hash group) {
+    String path = "/network/groups/" + group + "/join";
+    try {
+      Joining.accept(
+          client, group, await(client.requests().query(path, new JsonObject(), Joining::stamp)));
+    } catch (ApiException e) {
+      throw e.code().equals("invitation_ended") ? explained(e) : e;
+    }
+  }
+
+  private static Malformed explained(ApiException refusal) {
+    return new Malformed(
+        switch (String.valueOf(refusal.problem().getValue("reason"))) {
+          case "removed" ->
+              "you were removed from this group: only one of its admins can add you again";
+          case "group_full" -> "this group is full";
+          default -> "this group lets nobody in right now: try again later";
+        });
+  }
+
+  /** A group that refuses the user stays due, and keeps the user out of no other. */
+  List<ListedGroup> joinDue() {
+    List<ListedGroup> joined = new ArrayList<>();
+    for (ListedGroup group : lists.listedGroups()) {
+      if (group.state() == ListedGroup.State.DUE && tryToJoin(group.chat())) {
+        joined.add(group);
+      }
+    }
+    return joined;
+  }
+
+  /** Returns false if the node refuses it. It fails if trying again soon may help. */
+  boolean tryToJoin(Hash group) {
+    try {
+      join(group);
+      return true;
+    } catch (ApiException | Malformed e) {
+      if (Retries.isTemporary(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** The setting is made from the node's list, so it loses the groups that were purged. */
+  Receipt setForEveryone(Hash group, boolean isOn) {
+    Network network = lists.requireNetwork();
+    requireAdmin(network);
+    List<ListedGroup> all = lists.listedGroups();
+    if (all.stream().noneMatch(one -> one.chat().equals(group))) {
+      throw new Malformed("there is no such listed group");
+    }
+    List<Hash> ids = new ArrayList<>(forEveryone(all));
+    ids.remove(group);
+    if (isOn) {
+      requireRoom(ids);
+      ids.add(group);
+    }
+    return await(
+        client
+            .groups()
+            .sender()
+            .send(network.id(), Change.configure(Terms.NONE.with(Term.EVERYONE, ids))));
+  }
+
+  private static List<Hash> forEveryone(List<ListedGroup> all) {
+    return all.stream().filter(ListedGroup::forEveryone).map(ListedGroup::chat).toList();
+  }
+
+  private static void requireAdmin(Network network) {
+    if (!network.isAdmin()) {
+      throw new Malformed("only an admin of the network can choose the groups for everyone");
+    }
+  }
+
+  private static void requireRoom(List<Hash> others) {
+    if (others.size() >= MAX_FOR_EVERYONE) {
+      throw new Malformed("at most " + MAX_FOR_EVERYONE + " groups can be for everyone");
+    }
+  }
+}
