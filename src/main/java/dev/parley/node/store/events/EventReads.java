@@ -205,9 +205,10 @@ final class EventReads {
 
   /**
    * A hostile node can store any number of strangers' identities, and all people would get them.
+   * The admins need the name of somebody who waits for approval.
    */
   private boolean isInNetwork(Address key) {
     Standing standing = roster.standing(key);
-    return roster.id() == null || standing.isPerson() || standing == Standing.NODE;
+    return roster.id() == null || standing != Standing.STRANGER && standing != Standing.FORMER;
   }
 }
