@@ -3,7 +3,7 @@
  * translations, so it returns only codes, numbers and texts that users wrote.
  */
 import type { ReadonlySignal } from '@preact/signals';
-import type { Admin, Colleagues, Joining, Links, Network } from './network';
+import type { Admin, Colleagues, Joining, Links, ListedGroups, Network } from './network';
 import type { LostDevice, NewAccount, Replacement } from './succession';
 import type { Operator } from './operator';
 
@@ -65,6 +65,7 @@ export interface Parley {
   readonly groups: Groups;
   readonly joining: Joining;
   readonly links: Links;
+  readonly listed: ListedGroups;
   readonly colleagues: Colleagues;
   readonly lostDevice: LostDevice;
   /** The private network as its admins see it. */
@@ -110,7 +111,8 @@ export interface Diagnostics extends Pick<Connection, 'state' | 'catchingUp' | '
 export type Access = 'local' | 'private' | 'open';
 
 /** Why a link does not let the user in. */
-export type LinkEnd = 'expired' | 'used_up' | 'revoked' | 'inviter_left' | 'removed' | 'group_full' | 'members_only';
+export type LinkEnd =
+  'expired' | 'used_up' | 'revoked' | 'inviter_left' | 'removed' | 'group_full' | 'members_only' | 'too_many_waiting';
 
 /** The error with which the engine's functions reject. */
 export class Refusal extends Error {
@@ -198,9 +200,21 @@ export type Problem =
   /**
    * This account is not in the node's private network. Its history stays readable. `removed`: the node says that it was
    * removed or has left. `replaced`: a new account has taken its place. `lost`: the node has served it before, and has
-   * lost its join.
+   * lost its join. `waiting`: no admin has approved it yet.
    */
-  | { readonly code: 'not_invited'; readonly removed?: boolean; readonly replaced?: boolean; readonly lost?: boolean }
+  | {
+      readonly code: 'not_invited';
+      readonly removed?: boolean;
+      readonly replaced?: boolean;
+      readonly lost?: boolean;
+      readonly waiting?: boolean;
+    }
+  /** An admin has removed the user from this listed group. */
+  | { readonly code: 'banned' }
+  /** The user has created listed groups, or joined this one, too often today. */
+  | { readonly code: 'daily_limit' }
+  /** At most `limit` listed groups can be for everyone. */
+  | { readonly code: 'too_many_for_everyone'; readonly limit: number }
   /** The account is less than a day old as a successor, so only an admin can replace it. */
   | { readonly code: 'replaced_today' }
   /** The node itself is no longer in its private network. */
@@ -297,6 +311,8 @@ export interface Conversation {
   readonly typing?: readonly Person[];
   /** The user's own role in a group or channel, absent after leaving it. */
   readonly role?: Role;
+  /** The group is open to all people of the private network. */
+  readonly listed?: true;
   /** The user has a new account, which no admin of this group has added yet. */
   readonly awaitsAdmin?: true;
   /** The server has lost that the user joined this group. Messages wait until it knows that again. */
@@ -435,6 +451,11 @@ export interface Chat {
   readonly members: ReadonlySignal<readonly Member[]>;
   /** The members whose new account the user, as an admin, can put in the place of the old one. */
   readonly replacements: ReadonlySignal<readonly Replacement[]>;
+  /**
+   * Set if nobody can manage the group any more, so that a member has to recreate it. `newAccounts` are those of members
+   * who are out.
+   */
+  readonly withoutAdmin: ReadonlySignal<{ readonly newAccounts: readonly Replacement[] } | undefined>;
   /** `end`: the device and the node have nothing earlier. */
   readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'>;
   /** Whether the window ends before the newest message. */
@@ -686,7 +707,7 @@ export type Content =
   | { readonly type: 'moved'; readonly to: ChatId }
   /**
    * A membership change. `whom` is absent if it concerns the author. `joined`: the author came by a link, and `whom` is
-   * its maker.
+   * its maker; it is absent in a listed group.
    */
   | {
       readonly type: 'member';
@@ -741,7 +762,7 @@ export interface Member {
   /** An admin's rank: 1 for the most senior one, who can remove all others. */
   readonly rank?: number;
   readonly since: Time;
-  /** For somebody who came by a link, its maker. */
+  /** For somebody who came by a link, its maker. Who has joined a listed group has added themselves. */
   readonly addedBy: Person;
   /** What the user may do with this member now. */
   readonly can: { readonly remove: boolean; readonly changeRole: boolean; readonly undo: boolean };
@@ -940,8 +961,11 @@ export interface Groups {
   /** As `Account.setPicture`. */
   setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;
   leave(chat: ChatId): Promise<void>;
-  /** Creates a new group with the same members except `without`, and announces it in the old group. */
-  recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId>;
+  /**
+   * Creates a new group, and announces it in the old one. It has the same members, except `without` and those who are out
+   * of the network, and `also`.
+   */
+  recreate(chat: ChatId, without: readonly Address[], also?: readonly Address[]): Promise<ChatId>;
 }
 
 export interface Undo {

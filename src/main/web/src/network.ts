@@ -34,13 +34,23 @@ export interface LinkPreview {
   readonly inviter?: Person;
   /** An admin has made the link for the user, whose account on this device was lost. Joining makes a new one. */
   readonly replacesAccount?: true;
+  /** Who joins by it waits until an admin approves. */
+  readonly needsApproval?: true;
   /** The user is in already, so joining only opens the chat. */
   readonly joined: boolean;
+}
+
+export interface JoinRequest {
+  /** The network's name; empty if another device of the user has asked. */
+  readonly network: string;
+  readonly state: 'waiting' | 'approved' | 'declined';
 }
 
 export interface Joining {
   /** The code of the link that the page was opened with. It survives a reload, until `join` or `dismiss`. */
   readonly pending: ReadonlySignal<string | undefined>;
+  /** Set from a newcomer's join by a link with approval until `ListedGroups.arrive`. It survives a reload. */
+  readonly request: ReadonlySignal<JoinRequest | undefined>;
   /** The code in a pasted link; undefined if the text is no such link. */
   readCode(text: string): string | undefined;
   /** Asks the node about a link, and sends nothing else. It works in every phase. Rejects with `link_invalid` or `link_ended`. */
@@ -59,7 +69,7 @@ export type LinkState = 'live' | 'expired' | 'used_up' | 'revoked' | 'inviter_le
 export interface Link {
   /** The address of the link's key. */
   readonly id: Address;
-  readonly leadsTo: 'people' | 'admin' | 'group' | 'node';
+  readonly leadsTo: 'people' | 'poster' | 'admin' | 'group' | 'node';
   /** The group; its title is empty if the user is not in it. */
   readonly group?: { readonly id: ChatId; readonly title: string };
   /** Absent if it was made in the server's shell. */
@@ -72,7 +82,7 @@ export interface Link {
   /** At most 100. */
   readonly joined: readonly Person[];
   readonly state: LinkState;
-  /** Only its maker has it. */
+  /** Only its maker has it, unless it is the poster's. */
   readonly url?: string;
 }
 
@@ -88,6 +98,10 @@ export interface Links {
   forGroup(chat: ChatId, options?: LinkOptions): Promise<Link>;
   /** For the network's admins. */
   forNetwork(options?: LinkOptions): Promise<Link>;
+  /** The URL of the network's lasting link with approval, if it has one. Every member may pass it on. */
+  poster(): Promise<string | undefined>;
+  /** For the network's admins: the same, after making one if necessary. */
+  forPoster(): Promise<string>;
   forNode(): Promise<Link>;
   /** The links of a group, or else of the network, that the user may see. Newest first. */
   list(chat?: ChatId): Promise<readonly Link[]>;
@@ -96,6 +110,31 @@ export interface Links {
    * `many_joins` unless the user has `confirmed` that.
    */
   revoke(link: Link, options?: { readonly throwOut?: boolean; readonly confirmed?: boolean }): Promise<void>;
+}
+
+/** A group that all people of the network can find and join, as the node describes it. */
+export interface ListedGroup {
+  readonly id: ChatId;
+  readonly kind: 'group' | 'channel';
+  readonly title: string;
+  readonly members: number;
+  readonly admins: number;
+  /** All people join it without a tap. */
+  readonly forEveryone: boolean;
+  /** The user's standing. `due`: the engine is about to join it. */
+  readonly state: 'member' | 'open' | 'due' | 'banned';
+}
+
+export interface ListedGroups {
+  /** Those for everyone first, then by title. */
+  list(): Promise<readonly ListedGroup[]>;
+  join(chat: ChatId): Promise<void>;
+  /** @param history whether new members see earlier messages */
+  create(kind: ListedGroup['kind'], title: string, history: boolean): Promise<ChatId>;
+  /** For the network's admins. */
+  setForEveryone(chat: ChatId, isOn: boolean): Promise<void>;
+  /** For somebody who has just come into the network: joins the groups for everyone, and resolves to the first. */
+  arrive(): Promise<ChatId | undefined>;
 }
 
 export interface Colleague {
@@ -119,6 +158,13 @@ export interface ColleagueQuery {
 export interface Colleagues {
   /** `total` is the number of all that match. */
   find(query: ColleagueQuery): Promise<{ readonly colleagues: readonly Colleague[]; readonly total: number }>;
+  /** For admins: those who have asked to join. */
+  readonly waiting: ReadonlySignal<readonly Person[]>;
+  /**
+   * The people whose names look alike, each beside the other. `active` is the latest sign of life that the user can
+   * see, such as a read receipt in a listed group.
+   */
+  namesakes(): Promise<readonly (Colleague & { readonly active: Time })[]>;
   /** Tells the network's admins about a message of a channel, with a link by which they can purge it. */
   report(chat: ChatId, message: MessageId): Promise<void>;
   dismissNotice(): void;
@@ -198,6 +244,9 @@ export interface Admin {
   rename(name: string): Promise<void>;
   configure(settings: Partial<NetworkSettings>): Promise<void>;
   add(people: readonly Address[]): Promise<void>;
+  /** Both answer people who wait for approval. */
+  approve(people: readonly Address[]): Promise<void>;
+  decline(people: readonly Address[]): Promise<void>;
   setRole(person: Address, role: Role): Promise<void>;
   leftovers(personOrNode: Address): Promise<Leftovers>;
   /**

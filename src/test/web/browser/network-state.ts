@@ -1,7 +1,17 @@
 /** Links and a private network, for the sample engine. */
 import { type Signal, signal } from '@preact/signals';
 import { type Access, type Parley, type Person, type Problem, Refusal } from 'model';
-import type { Admin, Colleague, Link, LinkOptions, LinkPreview, Network, Overview } from 'network';
+import type {
+  Admin,
+  Colleague,
+  JoinRequest,
+  Link,
+  LinkOptions,
+  LinkPreview,
+  ListedGroup,
+  Network,
+  Overview,
+} from 'network';
 import { CLUB, ROWERS } from './club';
 import { PEERS, SELF } from './node-state';
 import { ada, chatWith, DAY, HOUR, long, mara, person, unnamed } from './people';
@@ -23,6 +33,8 @@ const CODES: Record<string, LinkPreview | Problem> = {
   full: group,
   person: { leadsTo: 'person', title: NAME, members: 42, inviter: ada, joined: false },
   network: { leadsTo: 'network', title: NAME, members: 42, inviter: ada, joined: false },
+  poster: { leadsTo: 'network', title: NAME, members: 42, needsApproval: true, joined: false },
+  crowded: { code: 'link_ended', reason: 'too_many_waiting' },
   first: { leadsTo: 'network', title: 'Parley', members: 0, joined: false },
   node: { leadsTo: 'node', title: NAME, members: 42, joined: false },
   expired: { code: 'link_ended', reason: 'expired', ask: ada },
@@ -30,7 +42,10 @@ const CODES: Record<string, LinkPreview | Problem> = {
   revoked: { code: 'link_ended', reason: 'revoked' },
 };
 
-export interface SampleNetwork extends Pick<Parley, 'joining' | 'links' | 'colleagues' | 'lostDevice' | 'admin'> {
+export interface SampleNetwork extends Pick<
+  Parley,
+  'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
+> {
   readonly access: Signal<Access | undefined>;
   readonly network: Signal<Network | undefined>;
   /** What tests change. */
@@ -39,6 +54,12 @@ export interface SampleNetwork extends Pick<Parley, 'joining' | 'links' | 'colle
     enter(more?: Partial<Network>): void;
     /** One node has brought the data of strangers. */
     flood(): void;
+    /** People ask to join. */
+    ask(...names: string[]): void;
+    /** Somebody has joined a second time, in place of signing in. */
+    addNamesake(): void;
+    readonly request: Signal<JoinRequest | undefined>;
+    groups: ListedGroup[];
     links: Link[];
     offline: boolean;
   };
@@ -59,6 +80,11 @@ function colleaguesOf(count: number): Colleague[] {
     ...(i > 0 && { invitedBy: i % 3 === 1 ? mara : ada }),
     stored: ([96, 318, 12, 472, 204, 41][i] ?? (i * 7) % 30) * MB,
   }));
+}
+
+function listedGroup(title: string, members: number, more: Partial<ListedGroup> = {}): ListedGroup {
+  const id = addressOf(members).padEnd(66, '0');
+  return { id, kind: 'group', title, members, admins: 1, forEveryone: false, state: 'open', ...more };
 }
 
 let linksMade = 0;
@@ -125,7 +151,17 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
   const pending = signal(readCode(location.hash));
   const update = (more: Partial<Network>): void => void (network.value = { ...network.value!, ...more });
   const flags = (options: object = {}): string[] => Object.entries(options).flatMap(([name, on]) => (on ? [name] : []));
+  const waiting = signal<readonly Person[]>([]);
+  const answer =
+    (name: string) =>
+    async (addresses: readonly string[]): Promise<void> => {
+      called(name, ...waiting.value.flatMap(one => (addresses.includes(one.address) ? one.name : [])));
+      waiting.value = waiting.value.filter(one => !addresses.includes(one.address));
+    };
+  const changeGroup = (id: string, more: Partial<ListedGroup>): void =>
+    void (roster.groups = roster.groups.map(one => (one.id === id ? { ...one, ...more } : one)));
   let people: Colleague[] = [];
+  let namesakes: Colleague[] = [];
   let overview = overviewOf(false);
   const club = { group: { id: CLUB, title: 'Rowing club' } };
   const yesterday = { created: Date.now() - DAY, expires: Date.now() + 6 * DAY };
@@ -138,6 +174,21 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       network.value = { name: NAME, people: 42, role: 'member', settings, stored: 96 * MB, ...more };
     },
     flood: () => void (overview = overviewOf(true)),
+    ask: (...names) => void (waiting.value = names.map((name, i) => person(addressOf(800 + i), name))),
+    addNamesake: () => {
+      const first = people[3]!;
+      const again = { ...first, person: person(addressOf(850), first.person.name), since: Date.now() - 2 * DAY };
+      namesakes = [first, again];
+      people = [...people, again];
+    },
+    request: signal(undefined),
+    groups: [
+      listedGroup('General', 42, { id: CLUB, forEveryone: true, state: 'member' }),
+      listedGroup('Boat repairs', 6, { admins: 0 }),
+      listedGroup('Juniors', 17),
+      listedGroup('Masters', 11, { state: 'banned' }),
+      listedGroup('Race results', 29, { kind: 'channel' }),
+    ],
     links: [
       link('group', { uses: 100 }, { ...club, ...yesterday, used: 9, joined: ROWERS.slice(0, 9) }),
       link('people', {}, { maker: ada, url: undefined, expires: Date.now() + 20 * HOUR }),
@@ -156,6 +207,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     roster.links = [made, ...roster.links];
     return made;
   };
+  const posterUrl = (): string | undefined => roster.links.find(({ leadsTo }) => leadsTo === 'poster')?.url;
   const letInBy = (address: string): Person[] =>
     people.flatMap(({ person, invitedBy }) => (invitedBy?.address === address ? [person] : []));
 
@@ -170,6 +222,8 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       called('addToNetwork', ...added);
       overview = { ...overview, outsiders: overview.outsiders.filter(one => !added.includes(one.person.address)) };
     },
+    approve: answer('approve'),
+    decline: answer('decline'),
     setRole: async (address, role) => {
       called('setNetworkRole', address, role);
       people = people.map(one => (one.person.address === address ? { ...one, role } : one));
@@ -225,6 +279,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     },
     joining: {
       pending,
+      request: roster.request,
       readCode,
       look,
       join: async (code, name, networkName) => {
@@ -234,6 +289,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
         if (name) await begin(name);
         if (code === 'first') roster.enter({ name: 'Parley', people: 1, role: 'admin' });
         if (networkName) await admin.rename(networkName);
+        if (code === 'poster') roster.request.value = { network: NAME, state: 'waiting' };
         pending.value = undefined;
         return leadsTo === 'person' ? chatWith(ada) : chat;
       },
@@ -244,6 +300,8 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       forGroup: (id, options) =>
         add('forGroup', link('group', { uses: 100, ...options }, { group: { id, title: '' } })),
       forNetwork: options => add('forNetwork', link('people', options ?? {})),
+      poster: async () => posterUrl(),
+      forPoster: async () => posterUrl() ?? (await add('forPoster', link('poster', { days: 3_650, uses: 500 }))).url!,
       forNode: () => add('forNode', link('node', { days: 1 })),
       list: async chat => roster.links.filter(one => !chat || one.group?.id === chat),
       revoke: async ({ id, used }, options) => {
@@ -253,7 +311,22 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
         roster.links = roster.links.filter(one => one.id !== id);
       },
     },
+    listed: {
+      list: async () => roster.groups,
+      join: async id => {
+        called('joinListed', roster.groups.find(one => one.id === id)!.title);
+        changeGroup(id, { state: 'member' });
+      },
+      create: async (...args) => (called('createListed', ...args), CLUB),
+      setForEveryone: async (id, forEveryone) => (
+        called('setForEveryone', forEveryone),
+        changeGroup(id, { forEveryone })
+      ),
+      arrive: async () => ((roster.request.value = undefined), CLUB),
+    },
     colleagues: {
+      waiting,
+      namesakes: async () => namesakes.map(one => ({ ...one, active: one.since + DAY })),
       find: async ({ text = '', adminsOnly, order = 'name', limit }) => {
         const compare = {
           name: (a: Colleague, b: Colleague) => a.person.name.localeCompare(b.person.name),

@@ -270,6 +270,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       id,
       ...shown,
       replacements: signal([]),
+      withoutAdmin: signal(undefined),
       showEarlier: async () =>
         void (
           earlier.value === 'more' &&

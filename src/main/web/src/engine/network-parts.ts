@@ -7,7 +7,10 @@ import { codeIn, type PendingLink } from './features/network/pending-link';
 
 const ASK_AGAIN_MS = 3_000;
 
-type NetworkParts = Pick<Parley, 'access' | 'network' | 'joining' | 'links' | 'colleagues' | 'lostDevice' | 'admin'>;
+type NetworkParts = Pick<
+  Parley,
+  'access' | 'network' | 'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
+>;
 
 export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const stored = device.store.tables.network;
@@ -16,6 +19,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const links = async () => new (await import('./features/network/links')).LinkActions(user());
   const colleagues = async () => new (await import('./features/network/colleagues')).ColleagueActions(user());
 
+  const listed = async () => new (await import('./features/listed/actions')).ListedActions(user());
   const lost = async () => new (await import('./features/succession/actions')).LostDeviceActions(device);
   const admin = async () => new (await import('./features/network/admin')).AdminActions(user());
   const answered = signal<Access | undefined>(undefined);
@@ -35,6 +39,16 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
     network: computed(() => (device.user.value?.isOutside.value ? undefined : stored.get('current')?.roster)),
     joining: {
       pending: link.code,
+      request: computed(() => {
+        const present = device.user.value;
+        const { asked, roster } = stored.get('current') ?? {};
+        const refusal = present?.status.value.problems.find(problem => problem.code === 'not_invited');
+        // Another device of the user may have asked.
+        const isOpen = asked !== undefined || (refusal?.waiting && device.store.tables.chat.ids.value.length === 0);
+        if (!isOpen) return undefined;
+        const state = refusal ? (refusal.waiting ? 'waiting' : 'declined') : roster ? 'approved' : 'waiting';
+        return { network: asked ?? '', state };
+      }),
       readCode: codeIn,
       look: async code => (await joiner()).look(code),
       async join(code, name, networkName) {
@@ -48,11 +62,25 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       forPerson: async () => (await links()).forPerson(),
       forGroup: async (...args) => (await links()).forGroup(...args),
       forNetwork: async (...args) => (await links()).forNetwork(...args),
+      poster: async () => (await links()).poster(),
+      forPoster: async () => (await links()).forPoster(),
       forNode: async () => (await links()).forNode(),
       list: async (...args) => (await links()).list(...args),
       revoke: async (...args) => (await admin()).revokeLink(...args),
     },
+    listed: {
+      list: async () => (await listed()).list(),
+      join: async (...args) => (await listed()).join(...args),
+      create: async (...args) => (await listed()).create(...args),
+      setForEveryone: async (...args) => (await listed()).setForEveryone(...args),
+      arrive: async () => (await listed()).arrive(),
+    },
     colleagues: {
+      waiting: computed(() => {
+        const present = device.user.value;
+        return present?.waiting.value.map(address => present.people.at(address).value) ?? [];
+      }),
+      namesakes: async () => (await colleagues()).namesakes(),
       find: async (...args) => (await colleagues()).find(...args),
       report: async (...args) => (await colleagues()).report(...args),
       dismissNotice: () => user().session.background(user().network.dismissNotice()),

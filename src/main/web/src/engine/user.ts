@@ -11,6 +11,7 @@ import type { DeviceMap } from './features/devices/device-map';
 import { watchTransfers } from './features/devices/transfers';
 import { Eraser } from './features/eraser';
 import { Files } from './features/files/files';
+import { watchDueGroups } from './features/listed/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchJoins, watchLinks, watchNetworkName } from './features/network/watchers';
 import { watchPush } from './features/push/watcher';
@@ -94,6 +95,8 @@ export class User {
   readonly status: Signal<Status>;
   /** Whether the node has said that the user is not in its private network. */
   readonly isOutside = computed(() => this.status.value.problems.some(({ code }) => code === 'not_invited'));
+  /** For an admin of the network: those who wait for approval. */
+  readonly waiting = computed(() => this.session.store.tables.network.get('current')?.roster?.waiting ?? []);
   /** Whether a chat is in the user's list, and no request. It is reactive. */
   readonly isAccepted = (id: ChatId): boolean => this.conversations.listOf(id).value === 'accepted';
   /** It is reactive. */
@@ -267,7 +270,8 @@ export class User {
       this.files.lead(this.sealer, this.isAccepted),
       watchTransfers(this, end),
       watchGroups(session, status, chats, contacts.groups),
-      watchPeople(session, status, people, () => [...contacts.fellows.value]),
+      watchPeople(session, status, people, () => [...contacts.fellows.value, ...this.waiting.value]),
+      watchDueGroups(this),
       watchLinks(this),
       watchNetworkName(this),
       watchJoins(this),

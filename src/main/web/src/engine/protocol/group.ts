@@ -15,7 +15,7 @@ export interface Grant {
   readonly add: string;
   readonly user: Address;
   readonly role: OpRole;
-  /** The op's author, or the maker of the link that signed it. */
+  /** The op's author, or the maker of the link that signed it. If that is the node of a listed group, the user. */
   readonly addedBy: Address;
   /** The op's author. */
   readonly signer: Address;
@@ -41,6 +41,8 @@ export interface GroupState {
   readonly history: boolean;
   /** Whether all members may react. Only some channels don't allow it. */
   readonly takesResponses: boolean;
+  /** Whether a node has created it for all people of its network. That node is not among the memberships. */
+  readonly listed: boolean;
   /** The ids of the admins' newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly grants: readonly Grant[];
@@ -50,9 +52,9 @@ export interface GroupState {
   readonly byUser: ReadonlyMap<Address, readonly Membership[]>;
   /** The admins whose rights are in effect, the most senior one first. */
   readonly admins: readonly Address[];
-  /** Whether there is a link that no admin has ended yet. */
+  /** Whether there is a link that no admin has ended yet, other than the open link of a listed group. */
   readonly hasLinks: boolean;
-  /** The ids of the ops that count. */
+  /** The ids of the ops that count, the oldest first. */
   readonly counting: ReadonlySet<string>;
   /** The ids of the ops whose ancestors are all present. */
   readonly complete: ReadonlySet<string>;

@@ -12,6 +12,8 @@ export interface Destination {
   /** The add of the link, which a join names. */
   readonly op_id: string;
   readonly for_nodes: boolean;
+  /** Who joins by it waits for an admin. */
+  readonly approval: boolean;
 }
 
 export interface Inviter {

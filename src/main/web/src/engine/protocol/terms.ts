@@ -1,5 +1,6 @@
 /** The terms of an op: items of `u8 type, u16 length, value`, ascending by type. */
-import { base64, concat, Malformed, Reader, uint, unbase64 } from '../base/bytes';
+import type { Address } from '../../model';
+import { base64, concat, hex, Malformed, Reader, uint, unbase64 } from '../base/bytes';
 
 export const Term = {
   expires: 1,
@@ -14,11 +15,14 @@ export const Term = {
   consent: 10,
   history: 11,
   admin: 12,
+  listed: 13,
   responses: 14,
+  approval: 15,
   messageDays: 16,
   fileDays: 17,
   quota: 18,
   largestFile: 19,
+  everyone: 21,
   records: 32,
   chats: 33,
   authors: 34,
@@ -40,6 +44,16 @@ export function readTerms(terms = ''): Map<number, Uint8Array> {
     last = type;
   }
   return values;
+}
+
+/** Whether an op has a term whose value is empty. */
+export const hasFlag = ({ terms }: { readonly terms?: string | undefined }, type: number): boolean =>
+  readTerms(terms).get(type)?.length === 0;
+
+/** The value of a term that holds an address. */
+export function addressIn({ terms }: { readonly terms?: string | undefined }, type: number): Address | undefined {
+  const value = readTerms(terms).get(type);
+  return value?.length === 20 ? `0x${hex(value)}` : undefined;
 }
 
 /** Whether an op turns on that new members see earlier messages, if it counts; undefined if it does not say. */

@@ -162,6 +162,8 @@ export interface StoredNetwork {
   readonly roster?: ListedRoster | undefined;
   /** The name that the network's first admin has typed, until it is set. */
   readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
+  /** The name of the network that the user has asked to join, until she has arrived in it. */
+  readonly asked?: string | undefined;
   /** How many ops of links and nodes the user's ops have named since a time within the last day. */
   readonly named?: { readonly since: Time; readonly count: number } | undefined;
   /** The addresses of the personal links that were made on this device, until they are used or have ended. */
@@ -174,6 +176,8 @@ export interface ListedRoster extends Network {
   readonly id: ChatId;
   /** The address of the root key, which belongs to no person. */
   readonly root: Address;
+  /** For an admin: those who wait for approval, if there are any. */
+  readonly waiting?: readonly Address[];
 }
 
 /** What a retry needs if the answer to a join was lost: the link may be used up by then. */
@@ -206,6 +210,8 @@ export interface Chat {
   readonly addedBy?: Address | undefined;
   /** Whether the user came by a link; `addedBy` is then its maker. */
   readonly byLink?: boolean | undefined;
+  /** Whether the group is open to all people of the network. */
+  readonly listed?: boolean | undefined;
   /** Whether the group has a link that no admin has ended yet. */
   readonly hasLinks?: boolean | undefined;
   /** The hlc at which the user last joined a group. */

@@ -130,6 +130,7 @@ function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Addres
     ...(isRecheckDue ? withRecheck(chat) : chat),
     title: clean(state.title),
     picture: pictureUrl(pictureOfOp(state.titled)),
+    listed: state.listed || undefined,
     hasLinks: state.hasLinks || undefined,
     timer: state.timer || undefined,
     history: state.history || undefined,
@@ -175,7 +176,9 @@ export class Chats {
     const state = resolved(ops);
     if (!state) return this.tooLarge(id, ops);
     const { kind } = state.create;
-    if (kind === 'network') return undefined;
+    const { access = 'private' } = store.tables.network.at('current').peek() ?? {};
+    // A listed group is never a request. Outside a private network, a stranger could make use of that.
+    if (kind === 'network' || (state.listed && access !== 'private')) return undefined;
     const derive = (old: Chat): Chat => withOps(old, state, ops, self, env.now());
     const known = this.table.at(id).peek();
     if (!known) await this.table.change(id, old => derive(old ?? newChat(id, { kind }, env.now())));

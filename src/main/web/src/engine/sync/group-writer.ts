@@ -42,7 +42,8 @@ export class GroupWriter {
    */
   retitle(chat: ChatId, { title, ...values }: { readonly title?: string } & TermValues): Promise<void> {
     return this.change(chat, ({ create: { kind }, titled, title: same }) => {
-      const terms = writeTerms({ timer: undefined, history: undefined, responses: undefined, ...values }, titled.terms);
+      const ofCreate = { responses: undefined, listed: undefined, inviter: undefined };
+      const terms = writeTerms({ ...ofCreate, timer: undefined, history: undefined, ...values }, titled.terms);
       const target = this.session.self;
       return [{ op: 'set_title', target, role: 'member', kind, title: title ?? same, ...(terms && { terms }) }];
     });

@@ -24,6 +24,11 @@ export class IdentityWatch {
     this.session.background(this.checked());
   }
 
+  /** Called after each refusal while the user waits for approval. */
+  introduce(): void {
+    this.session.background(this.identity.introduce());
+  }
+
   /** Tries again after any failure: while the key is not published, nobody can write to the user. */
   async checked(): Promise<void> {
     this.cancelTimer?.();

@@ -8,6 +8,9 @@ import type { ListedRoster } from '../store/documents';
 import type { NodeInfo } from './node/api';
 import type { Session } from './session';
 
+/** A node lets 20 people wait. Joins at several nodes at once can make it more. */
+const MAX_WAITING = 100;
+
 export interface WireNode {
   readonly address: Address;
   readonly peer_id?: string | null;
@@ -24,6 +27,7 @@ export interface WireNetwork {
   readonly name: string;
   readonly root: Address;
   readonly people: number;
+  readonly waiting: readonly Address[];
   readonly role: Role;
   readonly stored: number;
   readonly settings: {
@@ -52,12 +56,13 @@ function shortened(old: ListedRoster | undefined, to: number): Pick<Network, 'sh
 }
 
 function rosterOf(
-  { id, name, root, people, role, stored, settings }: WireNetwork,
+  { id, name, root, people, waiting, role, stored, settings }: WireNetwork,
   old: ListedRoster | undefined,
 ): ListedRoster {
   const { message_days: messageDays, file_days: fileDays, quota, largest_file: largestFile } = settings;
   require(isHash(id) && isAddress(root) && typeof name === 'string', 'fields');
   require([people, stored, messageDays, fileDays, quota, largestFile].every(Number.isInteger), 'numbers');
+  require(Array.isArray(waiting) && waiting.every(isAddress), 'addresses');
   return {
     id,
     root,
@@ -66,6 +71,7 @@ function rosterOf(
     role: role === 'admin' ? role : 'member',
     stored,
     settings: { messageDays, fileDays, quota, largestFile },
+    ...(role === 'admin' && waiting.length > 0 && { waiting: waiting.slice(0, MAX_WAITING) }),
     ...shortened(old?.id === id ? old : undefined, messageDays),
   };
 }

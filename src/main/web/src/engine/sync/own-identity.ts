@@ -4,6 +4,7 @@ import { base64, unbase64 } from '../base/bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName, withPicture } from '../protocol/identity';
 import { isSecretOf, publicKeyOfSecret } from './e2ee/own-key';
 import { Unreachable } from './node/api';
+import { isWaiting } from './node/problems';
 import { identityOf, type People } from './people';
 import { requireFitting } from '../protocol/profile-picture';
 import { hlcAt, identityContent, isNewerIdentity } from '../protocol/records';
@@ -72,6 +73,12 @@ export class OwnIdentity {
     if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined)
       await this.publish(identity!);
     return undefined;
+  }
+
+  /** Publishes the first identity of a user who waits for approval. Until then, the node lets her read none. */
+  async introduce(): Promise<void> {
+    const { identityTs, madeHere } = this.account;
+    if (madeHere && identityTs === 0) await this.publish(NO_IDENTITY).catch(e => isWaiting(e) || Promise.reject(e));
   }
 
   /** Publishes the first key, unless another one may exist that the node hides. */

@@ -1,4 +1,5 @@
 /** Follows the signed ops of a private network's roster: who is in it, who is out, and who has a new key. */
+import { signal } from '@preact/signals';
 import type { NetworkState } from './network';
 import type { Edit } from '../store/database';
 import { type Address, type ChatId, Refusal } from '../../model';
@@ -27,6 +28,8 @@ function changesOf(id: ChatId, ops: readonly Op[]): KeyChanges | undefined {
 }
 
 export class Roster {
+  /** Counts the events that may have changed the network's settings. */
+  readonly configures = signal(0);
   private readonly queue = new Queue();
   private queued: Promise<KeyChanges> | undefined;
 
@@ -79,6 +82,7 @@ export class Roster {
         return events.every(({ op_id }) => state?.counting.has(op_id) || ends.has(op_id));
       }));
     if (!events.every(({ role }) => role === 'invitation')) await this.network.refreshIfPrivate();
+    if (events.some(({ op, terms }) => op === 'configure' && terms)) this.configures.value++;
     if (!isWhole) await this.refresh();
     // An identity that has reached the node before its user's join comes in no event.
     const added = events.filter(({ op, target }) => op === 'add' && this.tables.person.at(target).peek());

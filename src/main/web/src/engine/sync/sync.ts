@@ -1,5 +1,6 @@
 /** Holds the event stream of the node in use, and decides when events were missed. Only the leader tab does it. */
 import type { NetworkState } from './network';
+import type { Problem } from '../../model';
 import { fromJson, hex, Malformed } from '../base/bytes';
 import type { Cancel } from '../base/environment';
 import { reportIfUnexpected, tolerate } from '../base/errors';
@@ -10,7 +11,7 @@ import { type EventHandler, PEOPLE } from './event-handler';
 import type { HandBack } from './hand-back';
 import type { IdentityWatch } from './identity-watch';
 import { Inbox } from './inbox';
-import { Connection } from './node/connection';
+import { Connection, LONGEST_REFUSED_PAUSE_MS } from './node/connection';
 import { readEvents } from './node/events';
 import type { Failover } from './node/failover';
 import { isTemporary, problemOf } from './node/problems';
@@ -22,6 +23,9 @@ const SIBLINGS_AGREE_MS = MINUTE;
 
 /** The stream brings the oldest events first. With more missed ones than this, the lists have the newest texts sooner. */
 const MAX_MISSED = 200;
+
+/** Somebody who waits for approval asks after the first pause, and then a little later each time, up to the last. */
+const [FIRST_WAITING_PAUSE_MS, WAITING_STEP_MS, LAST_WAITING_PAUSE_MS] = [2_000, 250, 30_000];
 
 /** Whether the stream has left events out: `skipped` if they were too many, `lost` if the node may lack records too. */
 type Gap = 'skipped' | 'lost' | undefined;
@@ -44,6 +48,7 @@ export class Sync {
   private cancelSecondLook: Cancel | undefined;
   /** The peer id of the node that has answered last. */
   private peer: string | undefined;
+  private waitingPauseMs = FIRST_WAITING_PAUSE_MS;
 
   constructor(private readonly parts: Parts) {
     this.connection = new Connection(
@@ -66,6 +71,12 @@ export class Sync {
   /** Stays connected until `end`. */
   async run(end: AbortSignal): Promise<void> {
     const stopWatching = this.parts.failover.start(() => this.switched());
+    const askAgain = (): void => {
+      if (document.hidden || !this.parts.board.status.peek().problems.some(isWaitingForApproval)) return;
+      this.waitingPauseMs = FIRST_WAITING_PAUSE_MS;
+      this.retry();
+    };
+    globalThis.document?.addEventListener('visibilitychange', askAgain, { signal: end });
     end.addEventListener('abort', () => {
       stopWatching();
       this.cancelSecondLook?.();
@@ -100,17 +111,21 @@ export class Sync {
     this.connection.retry();
   }
 
-  /** Returns whether the node has refused the user for good. */
-  private lost(e: unknown): boolean {
-    const { board, failover, network, session } = this.parts;
+  /** Returns the longest pause before the next attempt, if the node has refused the user. */
+  private lost(e: unknown): number | undefined {
+    const { board, failover, identity, network, session } = this.parts;
     failover.failed(e);
     let problem = problemOf(session.env, e);
     // Another node at the same URL may belong to another network.
     const wasMember = network.roster !== undefined && this.node.at('current').peek()?.peer === this.peer;
-    if (problem.code === 'not_invited' && !problem.removed && wasMember) problem = { ...problem, lost: true };
+    if (problem.code === 'not_invited' && !problem.removed && !problem.waiting && wasMember)
+      problem = { ...problem, lost: true };
     if (problem.code !== 'offline') board.report('stream', problem);
     board.change({ state: 'offline', catchingUp: false });
-    return problem.code === 'not_invited' && !problem.lost;
+    if (problem.code !== 'not_invited' || problem.lost) return undefined;
+    if (problem.waiting) identity.introduce();
+    if (!problem.waiting || globalThis.document?.hidden) return LONGEST_REFUSED_PAUSE_MS;
+    return Math.min(LAST_WAITING_PAUSE_MS, (this.waitingPauseMs += WAITING_STEP_MS));
   }
 
   /** Opens the stream, and meanwhile asks who the node is. It is not read until that is known. */
@@ -233,6 +248,8 @@ export class Sync {
     if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
   }
 }
+
+const isWaitingForApproval = (problem: Problem): boolean => problem.code === 'not_invited' && problem.waiting === true;
 
 /** Undefined unless the data is a JSON object. */
 function recordIn(data: string): ReturnType<typeof JSON.parse> {

@@ -94,6 +94,7 @@ export class ChatView implements Chat {
   readonly conversation: ReadonlySignal<Conversation>;
   readonly members: ReadonlySignal<readonly Member[]>;
   readonly replacements: Chat['replacements'];
+  readonly withoutAdmin: Chat['withoutAdmin'];
   readonly found: Chat['found'];
   readonly earlier: Chat['earlier'];
   readonly later: Chat['later'];
@@ -192,6 +193,7 @@ export class ChatView implements Chat {
     this.found = parts.finder.found;
     this.members = parts.group?.members ?? signal([]);
     this.replacements = parts.group?.replacements ?? signal([]);
+    this.withoutAdmin = parts.group?.withoutAdmin ?? signal(undefined);
     this.earlier = this.window.earlier;
     this.later = this.window.later;
   }

@@ -146,6 +146,7 @@ export class Conversations {
       ...(picture && this.listOf(id).value === 'accepted' && { picture }),
       ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),
       ...(role && { role }),
+      ...(chat.listed && { listed: true }),
       ...(chat.handover === 'waiting' && { awaitsAdmin: true }),
       ...(chat.joinLost && { joinLost: true }),
       ...(newAccount && { newAccount }),
@@ -243,7 +244,11 @@ export class Conversations {
     if (handover === 'done' && !rejoined)
       return { author: this.people.at(self).value, own: true, content: { type: 'new_account' }, time: timeOf(joined) };
     if (byLink) {
-      const content = { type: 'member', change: 'joined', whom: this.people.at(addedBy).value } as const;
+      const content = {
+        type: 'member',
+        change: 'joined',
+        ...(addedBy !== self && { whom: this.people.at(addedBy).value }),
+      } as const;
       return { author: this.people.at(self).value, own: true, content, time: timeOf(joined) };
     }
     const own = addedBy === self;

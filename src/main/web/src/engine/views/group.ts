@@ -1,6 +1,6 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, ChatId, Content, Member, Message, Replacement } from '../../model';
+import type { Address, Chat, ChatId, Content, Member, Message, Replacement } from '../../model';
 import { lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import { timerIn } from '../protocol/conversation/chat-timer';
@@ -9,7 +9,7 @@ import { clean } from '../protocol/names';
 import { pictureChanges } from '../protocol/profile-picture';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
-import { historyIn } from '../protocol/terms';
+import { addressIn, historyIn, Term } from '../protocol/terms';
 import type { Groups } from '../sync/groups';
 import type { People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
@@ -36,14 +36,18 @@ export class GroupView {
     const ranks = new Map(state.admins.map((admin, i) => [admin, i + 1]));
     const rank = (user: Address): number => ranks.get(user) ?? NO_RANK;
     const own = rank(this.session.self);
+    const appointed = this.networkAdminsIn(state);
     return [...membersOf(state)]
       .map(([user, role]): Member => {
-        const power = own !== NO_RANK && user !== this.session.self && own < rank(user);
+        const person = this.people.at(user).value;
+        // The node would undo it.
+        const isProtected = appointed.has(user) && !person.outside;
+        const power = own !== NO_RANK && user !== this.session.self && own < rank(user) && !isProtected;
         const added = membershipsOf(state, user)
           .filter(one => one.until === undefined)
           .at(-1)!;
         return {
-          person: this.people.at(user).value,
+          person,
           role,
           ...(role === 'admin' && { rank: rank(user) }),
           since: Number(memberSince(state, user) >> 16n),
@@ -65,15 +69,14 @@ export class GroupView {
 
   readonly replacements: ReadonlySignal<readonly Replacement[]> = computed(() => {
     const state = this.state.value;
-    if (!state?.admins.includes(this.session.self)) return [];
-    const person = (address: Address) => this.people.at(address).value;
-    return vacanciesIn(state, this.ops.value, this.successors)
-      .filter(({ next }) => !person(next).outside)
-      .map(({ old, next, confirmedBy }) => ({
-        before: person(old),
-        now: person(next),
-        ...(confirmedBy && { confirmedBy: person(confirmedBy) }),
-      }));
+    return state?.admins.includes(this.session.self) ? this.newAccountsIn(state) : [];
+  });
+
+  readonly withoutAdmin: Chat['withoutAdmin'] = computed(() => {
+    const state = this.state.value;
+    if (!state || !this.session.store.tables.chat.get(this.chat)?.role) return undefined;
+    const hasAdmin = state.admins.some(admin => !this.people.at(admin).value.outside);
+    return hasAdmin || (state.listed && this.hasNode(state)) ? undefined : { newAccounts: this.newAccountsIn(state) };
   });
 
   private readonly pictureLines = computed(() => pictureChanges(this.titles.value));
@@ -86,19 +89,64 @@ export class GroupView {
     private readonly chat: ChatId,
   ) {}
 
+  private newAccountsIn(state: GroupState): Replacement[] {
+    const person = (address: Address) => this.people.at(address).value;
+    return vacanciesIn(state, this.ops.value, this.successors)
+      .filter(({ next }) => !person(next).outside)
+      .map(({ old, next, confirmedBy }) => ({
+        before: person(old),
+        now: person(next),
+        ...(confirmedBy && { confirmedBy: person(confirmedBy) }),
+      }));
+  }
+
+  /** Whether the node that has created a listed group is still in the network, as far as this device knows. */
+  private hasNode({ create }: GroupState): boolean {
+    const { group, network } = this.session.store.tables;
+    const ops = group.get(network.get('current')?.roster?.id ?? '')?.ops;
+    const roster = ops && resolved(ops);
+    return (
+      roster?.grants.some(
+        ({ user, role, until }) => user === create.author && role === 'node' && until === undefined,
+      ) ?? true
+    );
+  }
+
+  /** In a listed group, the node appoints the admins of the network by ops that name only the create. */
+  private networkAdminsIn({ listed, create, memberships }: GroupState): Set<Address> {
+    const byNode = listed
+      ? this.ops.value.filter(op => op.author === create.author && op.prev?.join() === create.op_id)
+      : [];
+    const adds = new Set(byNode.map(({ op_id }) => op_id));
+    return new Set(
+      memberships.filter(({ add, until }) => adds.has(add) && until === undefined).map(({ user }) => user),
+    );
+  }
+
+  /** Whether an op changed the members before the user first came in. It is nothing that a newcomer needs to read. */
+  private isBeforeUser(state: GroupState): (op: Op) => boolean {
+    const keys = [this.session.self, ...this.successors.former.value];
+    const [first = 0n] = keys
+      .flatMap(key => membershipsOf(state, key).map(({ from }) => from))
+      .sort((a, b) => Number(a - b));
+    return ({ op, target, hlc }) => (op === 'add' || op === 'remove') && BigInt(hlc) < first && !keys.includes(target);
+  }
+
   /** The group's events from a message on; all events if the window includes the beginning. */
   events(from: string | undefined, isBeginning: boolean, until: string | undefined): Message[] {
     const state = this.state.value;
     if (!state) return [];
     const since = isBeginning ? '0' : (from ?? '0');
+    const isBeforeUser = this.isBeforeUser(state);
     return this.ops.value
-      .filter(op => state.counting.has(op.op_id) && compareHlc(op.hlc, since) >= 0)
+      .filter(op => state.counting.has(op.op_id) && compareHlc(op.hlc, since) >= 0 && !isBeforeUser(op))
       .filter(op => until === undefined || compareHlc(op.hlc, until) <= 0)
       .flatMap(op => this.show(op, state));
   }
 
   private show(op: Op, state: GroupState): Message[] {
     if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
+    if (isByNode(op, state) && !isNews(op, state)) return [];
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     // A device that has found its join lost joins again, and then the first join comes back too.
     if (linkJoinOf(op, state) && wasMember(op, state)) return [];
@@ -142,13 +190,16 @@ export class GroupView {
 
   private lineOf(op: Op, state: GroupState): Message {
     const old = this.replacedBy(op, state);
-    const join = linkJoinOf(op, state);
+    const addedBy = isByNode(op, state) && op.op === 'add' ? op.target : linkJoinOf(op, state)?.addedBy;
+    // Nobody lets people into a listed group: they come by themselves.
+    const by = addedBy ?? op.author;
+    const whom = by === op.target || op.author === old ? undefined : this.people.at(by).value;
     const content: Content = old
-      ? { type: 'new_account', ...(op.author !== old && { addedBy: this.people.at(join?.addedBy ?? op.author).value }) }
-      : join
-        ? { type: 'member', change: 'joined', whom: this.people.at(join.addedBy).value }
+      ? { type: 'new_account', ...(whom && { addedBy: whom }) }
+      : addedBy
+        ? { type: 'member', change: 'joined', ...(whom && { whom }) }
         : this.contentOf(op, state);
-    const actor = join || old ? op.target : op.author;
+    const actor = addedBy || old ? op.target : isByNode(op, state) ? founderOf(state)! : op.author;
     const author = this.people.at(actor).value;
     return { id: op.op_id, author, own: isOwn(this.session, actor), time: timeOf(op.hlc), content, encrypted: false };
   }
@@ -162,6 +213,20 @@ export class GroupView {
     if (!wasMember({ target, hlc }, state)) return { type: 'member', change: 'added', ...whom };
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }
+}
+
+const isByNode = (op: Op, { listed, create }: GroupState): boolean => listed && op.author === create.author;
+
+/** The member who has asked the node for a listed group. The first group of a network has none. */
+const founderOf = ({ create }: GroupState): Address | undefined => addressIn(create, Term.inviter);
+
+/** Of a node's ops in its listed group, only the create and the add of somebody new get a line. */
+function isNews(op: Op, state: GroupState): boolean {
+  const founder = founderOf(state);
+  if (op.op === 'create') return founder !== undefined;
+  const adds = membershipsOf(state, op.target);
+  const isFounding = op.target === founder && adds.length > 0 && adds.every(({ from }) => from >= BigInt(op.hlc));
+  return op.op === 'add' && adds.length > 0 && !isFounding && !wasMember(op, state);
 }
 
 const linkJoinOf = (op: Op, state: GroupState) =>

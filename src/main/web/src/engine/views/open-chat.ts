@@ -35,6 +35,9 @@ export class OpenChat {
     const chat = session.store.tables.chat.at(id).peek();
     if (!chat) return;
     if (chat.kind !== 'dm') await session.store.tables.group.read(id);
+    // Only the roster's ops say whether the node of a listed group is still there.
+    const roster = chat.listed && session.store.tables.network.at('current').peek()?.roster;
+    if (roster) session.background(session.store.tables.group.read(roster.id));
     const group = chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, successors, id);
     const isContinued = successors.earlier(id).peek().length > 0;
     const view = isContinued

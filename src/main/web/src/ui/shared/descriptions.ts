@@ -110,6 +110,7 @@ export function describeDelivery(delivery: Delivery): string {
 export function describeRemedy({ reason, ask }: Extract<Problem, { code: 'link_ended' }>): string {
   if (reason === 'inviter_left' || reason === 'members_only') return t('linkEnd.askAdmin');
   if (reason === 'removed') return t('linkEnd.askToAdd');
+  if (reason === 'too_many_waiting') return t('linkEnd.tryLater');
   if (reason === 'group_full') return ask ? t('linkEnd.tell', { name: nameOf(ask) }) : t('linkEnd.tellSender');
   return ask ? t('linkEnd.ask', { name: nameOf(ask) }) : t('linkEnd.askSender');
 }
@@ -126,6 +127,7 @@ export function describeProblem(problem: Problem): string {
       return t('problem.no_key', { name: nameOf(problem.person) });
     case 'group_full':
     case 'too_many':
+    case 'too_many_for_everyone':
       return t(`problem.${problem.code}`, { limit: problem.limit.toLocaleString(language.value) });
     case 'file_too_large': {
       // Rounded down, so that a file of the size that is named fits.
@@ -152,7 +154,7 @@ export function describeProblem(problem: Problem): string {
     case 'link_ended':
       return `${t(`linkEnd.${problem.reason}`)} ${describeRemedy(problem)}`;
     case 'not_invited':
-      if (problem.lost) return t('problem.lost');
+      if (problem.lost || problem.waiting) return t(problem.lost ? 'problem.lost' : 'problem.waiting');
       return t(problem.replaced ? 'problem.replaced' : problem.removed ? 'problem.removed' : 'problem.not_invited');
     case 'many_joins':
       return t('problem.many_joins', { count: problem.count });

@@ -156,11 +156,15 @@ export class GroupActions implements Model {
     };
   }
 
-  async recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
+  async recreate(chat: ChatId, without: readonly Address[], also: readonly Address[] = []): Promise<ChatId> {
     const state = await this.present.groups
       .current(chat)
       .catch(e => Promise.reject(new Refusal(problemOf(this.present.session.env, e))));
-    const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
+    const { session, people } = this.present;
+    const stays = (member: Address): boolean => !without.includes(member) && !people.at(member).peek().outside;
+    const members = new Map(
+      [...also.map((one): [Address, Role] => [one, 'member']), ...membersOf(state)].filter(([one]) => stays(one)),
+    );
     const picture = pictureOfOp(state.titled);
     const terms = {
       picture: pictureUrl(picture) ? picture : undefined,
@@ -168,9 +172,11 @@ export class GroupActions implements Model {
       history: state.history ? historyTerm(true) : undefined,
     };
     const next = await this.found(state.create.kind, state.title, members, terms);
+    // The readers of a channel cannot post. The others find the new one in their lists.
+    if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;
     const text = `This group goes on as ${next}`;
-    const moved = newOutgoing(this.present.session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });
-    await this.present.session.store.tables.outgoing.change(moved.id, () => moved);
+    const moved = newOutgoing(session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });
+    await session.store.tables.outgoing.change(moved.id, () => moved);
     return next;
   }
 }

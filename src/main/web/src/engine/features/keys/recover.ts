@@ -11,6 +11,7 @@ export async function requireAccount(env: Environment, base: URL, key: Uint8Arra
   await ownIdentity(new Api(env, base.href, keySigner(key))).catch(e => {
     const problem = problemOf(env, e);
     if (problem.code !== 'not_invited') throw new Refusal(problem);
+    if (problem.waiting) return;
     throw new Refusal({ code: problem.replaced ? 'words_replaced' : 'words_no_account' });
   });
 }

@@ -187,6 +187,22 @@ export class AdminActions implements Admin {
     });
   }
 
+  approve(people: readonly Address[]): Promise<void> {
+    return this.answer(people, target => ({ op: 'add', target, role: 'member' }));
+  }
+
+  decline(people: readonly Address[]): Promise<void> {
+    return this.answer(people, target => removal(target));
+  }
+
+  /** Leaves out those whom another admin has answered meanwhile. */
+  private answer(people: readonly Address[], changeOf: (person: Address) => RosterChange): Promise<void> {
+    return this.write(async () => {
+      const verified = await this.parts.roster.verify();
+      await changeAsAdmin(this.session, this.roster, people.filter(one => verified.isWaiting(one)).map(changeOf));
+    });
+  }
+
   setRole(person: Address, role: Role): Promise<void> {
     return this.change([{ op: 'add', target: person, role }]);
   }
@@ -230,7 +246,8 @@ export class AdminActions implements Admin {
     const used = verified?.linksUsedBy(key) ?? [];
     const isUsed = ({ address, joined }: Invitation): boolean => used.includes(address) || joined.includes(key);
     const isNode = !members.some(({ address }) => address === key);
-    const others = invitations.filter(one => !own.has(one.address));
+    // A link with approval lets nobody back in by itself.
+    const others = invitations.filter(one => !own.has(one.address) && !one.approval);
     return {
       letIn: letIn.map(({ address }) => address).filter(one => one !== key),
       // A node can sign joins with the key of its link until that is revoked, also if it is used up.
@@ -320,8 +337,8 @@ export class AdminActions implements Admin {
     const actions = new GroupActions(() => this.parts);
     const failed = new Set<Chat>();
     for (const group of chat.ids.peek().map(id => chat.at(id).peek()!)) {
-      // An op of the user would accept a request.
-      if (group.role !== 'admin' || !(group.accepted || isAccepted(group.id))) continue;
+      // An op of the user would accept a request. In a listed group the node removes them, which is no ban.
+      if (group.role !== 'admin' || group.listed || !(group.accepted || isAccepted(group.id))) continue;
       const state = await groups.state(group.id).catch(tolerate(this.session.env));
       for (const person of people.filter(one => state && roleOf(state, one)))
         await actions.remove(group.id, person).catch(e => {

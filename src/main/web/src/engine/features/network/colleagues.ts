@@ -3,7 +3,8 @@ import { fold } from '../../../fold';
 import { type Address, type ChatId, type MessageId, Refusal } from '../../../model';
 import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
-import { isAddress } from '../../protocol/wire';
+import { append } from '../../base/lists';
+import { isAddress, type WireReading } from '../../protocol/wire';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { WireColleague } from '../../sync/network';
 import type { People } from '../../sync/people';
@@ -18,6 +19,9 @@ const PAGE_FRESH_MS = 3_000;
 /** The most admins who get a report, the most senior ones. */
 const MAX_REPORTED_TO = 10;
 const QUOTED_CHARS = 200;
+/** The most people with the same names who are listed, and the most groups in which their activity is looked up. */
+const MAX_NAMESAKES = 50;
+const MAX_GROUPS_ASKED = 16;
 
 export interface WireStorage {
   readonly strangers: number;
@@ -32,7 +36,7 @@ interface ColleagueParts extends DirectoryParts, AcceptParts {
   readonly people: People;
 }
 
-export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
+export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' | 'report'> {
   constructor(private readonly parts: ColleagueParts) {}
 
   find({ text = '', adminsOnly, order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
@@ -66,6 +70,31 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       const colleagues = shown.map(one => ({ ...this.show(one), ...(stored && { stored: bytesOf(one) }) }));
       return { colleagues, total: all.length };
     });
+  }
+
+  namesakes(): ReturnType<Colleagues['namesakes']> {
+    return explained(this.parts.session.env, async () => {
+      const listing = await Directory.of(this.parts).list(() => SEARCH_FRESH_MS);
+      const bySkeleton = new Map<string, WireColleague[]>();
+      for (const one of listing.members) append(bySkeleton, listing.names.get(one.address)?.skeleton ?? '', one);
+      const shown = [...bySkeleton]
+        .flatMap(([name, alike]) => (name && alike.length > 1 ? alike.sort((a, b) => a.since_ts - b.since_ts) : []))
+        .slice(0, MAX_NAMESAKES);
+      if (shown.length === 0) return [];
+      const [readings] = await Promise.all([this.readingsInListedGroups(), this.verify(listing, shown)]);
+      return shown.map(one => {
+        const named = listing.names.get(one.address)!.identity.ts;
+        const read = readings.map(all => all.get(one.address)?.ts ?? 0).filter(Number.isSafeInteger);
+        return { ...this.show(one), active: Math.max(one.since_ts, named, ...read) };
+      });
+    });
+  }
+
+  /** No node records when somebody was connected. Read positions come closest. */
+  private readingsInListedGroups(): Promise<ReadonlyMap<Address, WireReading>[]> {
+    const { chat } = this.parts.session.store.tables;
+    const groups = chat.ids.peek().filter(id => chat.at(id).peek()!.listed && chat.at(id).peek()!.role);
+    return Promise.all(groups.slice(0, MAX_GROUPS_ASKED).map(id => this.parts.chats.askReads(id)));
   }
 
   private storage(listing: Listing): Promise<ReadonlyMap<Address, number>> {

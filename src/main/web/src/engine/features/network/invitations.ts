@@ -32,6 +32,7 @@ export interface Invitation {
   readonly used: number;
   readonly for_nodes: boolean;
   readonly admin?: boolean;
+  readonly approval?: boolean;
   readonly group: ChatId | null;
   readonly state: LinkState;
   readonly ended: Time | null;

@@ -9,16 +9,17 @@ import { clean, isMisleading } from '../../protocol/names';
 import type { Inviter, Offer } from '../../protocol/offer';
 import { dialogId } from '../../protocol/records';
 import { keySigner } from '../../protocol/signing';
-import type { Groups } from '../../sync/groups';
+
 import type { NetworkState } from '../../sync/network';
 import { Api, ApiError, hasCode } from '../../sync/node/api';
-import { problemOf } from '../../sync/node/problems';
+import { isWaiting, problemOf } from '../../sync/node/problems';
 import type { Siblings } from '../../sync/node/siblings';
 import { identityOf, type People } from '../../sync/people';
-import { acceptChat, acceptDialog, type AcceptParts } from '../actions/accept';
+import { acceptChat, acceptDialog } from '../actions/accept';
 import type { Host } from '../host';
 import { createAccount } from '../keys/new-account';
 import { newEntropy, signingKey } from '../keys/words';
+import { ListedActions, type ListedParts } from '../listed/actions';
 import { JoinLink } from './link';
 import { askOffer, checkedInviter, postJoin } from './offer';
 
@@ -30,14 +31,15 @@ const ENDS: readonly LinkEnd[] = [
   'removed',
   'group_full',
   'members_only',
+  'too_many_waiting',
 ];
 
 const hasEnded = (e: unknown): e is ApiError => hasCode(e, 'invitation_ended');
 const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
 
-interface JoinParts extends AcceptParts {
+interface JoinParts extends ListedParts {
   readonly network: NetworkState;
-  readonly groups: Groups;
+
   readonly people: People;
   readonly isOutside: ReadonlySignal<boolean>;
   readonly reconnect: () => void;
@@ -86,6 +88,7 @@ export class Joiner {
         ...(maker && { inviter: maker }),
         joined: known !== undefined && !to.for_nodes,
         ...(this.replacesUser(replaces) && { replacesAccount: true }),
+        ...(to.approval && { needsApproval: true }),
       };
     } catch (e) {
       if (known && hasEnded(e)) return known;
@@ -108,7 +111,9 @@ export class Joiner {
           await this.tables.network.change('current', old => ({ ...old, newName }));
         }
         await this.enter(asLink, offer, name);
-        chat = await this.openWay(link, offer.group?.chat_id);
+        chat = await this.openWay(link, offer.group?.chat_id).catch(e =>
+          isWaiting(e) ? void this.user?.reconnect() : Promise.reject(e),
+        );
         const joinedBy = Object.fromEntries(
           [offer.network ?? [], offer.group ?? []].flat().map(to => [to.chat_id, code]),
         );
@@ -157,11 +162,13 @@ export class Joiner {
       if (hasEnded(e) || isUnknown(e)) await tables.joining.change('current', old => ({ entropy: old?.entropy }));
       throw e;
     }
+    if (offer.network?.approval && tables.chat.ids.peek().length === 0 && !user?.network.roster)
+      await tables.network.change('current', old => ({ ...old, asked: offer.network!.title }));
     if (plan) await lockOut.useNewKey(this.device.store, plan).then(() => this.device.start());
     if (!user) await createAccount(this.device, { name: clean(name) }, entropy);
   }
 
-  /** Accepts the group or the dialog that the link leads to. */
+  /** Accepts the group or the dialog that the link leads to. One to the network leads to the groups for everyone. */
   private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = activeUser(this.user);
     await Promise.all([user.network.update().then(() => user.reconnect()), group && user.groups.refresh(group)]);
@@ -170,6 +177,7 @@ export class Joiner {
       await acceptChat(user, group);
       return group;
     }
+    if (link.form === 'network') return new ListedActions(user).arrive();
     const maker = `0x${link.lead}`;
     return link.form === 'person' && maker !== user.session.self ? acceptDialog(user, maker) : undefined;
   }

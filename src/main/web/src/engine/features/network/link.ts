@@ -41,6 +41,13 @@ export class JoinLink {
     return new JoinLink(concat(number, secret.subarray(0, RANDOM_BYTES), lead));
   }
 
+  /** A link with approval, which every member of the network can compute. */
+  static poster(network: ChatId, expires: Time): JoinLink {
+    const random = hash('parley/poster/1', unhex(network), uint(expires, 8)).subarray(0, RANDOM_BYTES);
+    const lead = unhex(network).subarray(0, leadBytes('network'));
+    return new JoinLink(concat(uint(FORMS.indexOf('network') + 1, 1), random, lead));
+  }
+
   get address(): Address {
     return this.signer.address;
   }

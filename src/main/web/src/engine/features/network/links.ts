@@ -8,6 +8,7 @@ import { writeTerms } from '../../protocol/terms';
 import { isAddress } from '../../protocol/wire';
 import type { ListedRoster } from '../../store/documents';
 import type { Groups } from '../../sync/groups';
+import type { Roster } from '../../sync/roster';
 import { awaitFriend, checkLinks, type FriendParts } from './friends';
 import {
   changeAsAdmin,
@@ -24,6 +25,8 @@ import { type Form, JoinLink } from './link';
 /** The defaults. */
 const DAYS = 7;
 const GROUP_USES = 100;
+const POSTER_DAYS = 3_650;
+const POSTER_USES = 500;
 /** A link without a time limit still has a date, since that makes its key unique. */
 const NEVER_DAYS = 36_500;
 /** The most people whose names are verified for one list of links. */
@@ -41,10 +44,12 @@ interface Plan {
   readonly replaces?: Address;
   /** The user will make the newcomer an admin. */
   readonly admin?: boolean;
+  readonly approval?: boolean;
 }
 
 export interface LinkParts extends FriendParts {
   readonly groups: Groups;
+  readonly roster: Roster;
 }
 
 export class LinkActions implements Omit<Links, 'revoke'> {
@@ -105,6 +110,36 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return this.forRoster(days, uses, false);
   }
 
+  poster(): Promise<string | undefined> {
+    const { env, api } = this.session;
+    return explained(env, async () =>
+      (await this.parts.roster.verify())
+        .liveApprovalLinks(env.now())
+        .map(({ address, expires }) => this.posterAt(address, expires))
+        .find(Boolean)
+        ?.url(api.url),
+    );
+  }
+
+  /** Undefined if another client has made the link in its own way. */
+  private posterAt(address: Address, expires: Time | null): JoinLink | undefined {
+    const { id } = this.parts.roster;
+    const link = id && Number.isSafeInteger(expires) && expires! >= 0 ? JoinLink.poster(id, expires!) : undefined;
+    return link?.address === address ? link : undefined;
+  }
+
+  forPoster(): Promise<string> {
+    return explained(this.session.env, async () => {
+      const live = await this.poster();
+      if (live) return live;
+      const roster = await this.requireRoster();
+      const expires = Math.round(this.session.env.now() + POSTER_DAYS * DAY);
+      const link = JoinLink.poster(roster.id, expires);
+      await this.add(roster, { link, expires, uses: POSTER_USES, approval: true });
+      return link.url(this.session.api.url);
+    });
+  }
+
   forNode(): Promise<Link> {
     return this.forRoster(1, 1, true);
   }
@@ -137,7 +172,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     });
   }
 
-  private add(place: Place, { link, expires, uses, group, forNodes, replaces, admin }: Plan): Promise<void> {
+  private add(place: Place, { link, expires, uses, group, forNodes, replaces, admin, approval }: Plan): Promise<void> {
     const terms = writeTerms({
       expires: uint(expires, 8),
       uses: uses < 2 ** 32 ? uint(uses, 4) : undefined,
@@ -145,6 +180,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       group: group ? unhex(group) : undefined,
       replaces: replaces ? unhex(replaces) : undefined,
       admin: admin ? new Uint8Array() : undefined,
+      approval: approval ? new Uint8Array() : undefined,
     });
     return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
   }
@@ -176,10 +212,11 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     const { address, maker, created, expires, uses, used, group, state, joined } = invitation;
     const person = (one: Address) => this.parts.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
-    const url = this.ownLink(invitation)?.url(this.session.api.url);
+    const { admin, approval } = invitation;
+    const url = (approval ? this.posterAt(address, expires) : this.ownLink(invitation))?.url(this.session.api.url);
     return {
       id: address,
-      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : invitation.admin ? 'admin' : 'people',
+      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : admin ? 'admin' : approval ? 'poster' : 'people',
       ...(group && { group: { id: group, title } }),
       ...(maker !== this.parts.network.roster?.root && { maker: person(maker) }),
       created,

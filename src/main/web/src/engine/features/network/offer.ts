@@ -32,7 +32,8 @@ function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Des
   const { chat_id, kind, title, members, op_id } = to;
   requireMatch(isHash(chat_id) && isHash(op_id) && kinds.includes(kind));
   requireMatch(typeof title === 'string' && Number.isSafeInteger(members));
-  return { chat_id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, op_id, for_nodes: to.for_nodes === true };
+  const flags = { for_nodes: to.for_nodes === true, approval: to.approval === true };
+  return { chat_id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, op_id, ...flags };
 }
 
 /** The link's maker, unless the link names another one. An identity that the maker has not signed is left out. */

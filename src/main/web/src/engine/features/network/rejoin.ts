@@ -4,16 +4,18 @@ import { reportIfUnexpected } from '../../base/errors';
 import { forgetLink } from '../../sync/network';
 import { hasCode } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
+import { postListedJoin } from '../listed/listing';
 import { JoinLink } from './link';
 import { askOffer, postJoin } from './offer';
 
 /**
  * Tries the link again by which the user has joined, which may be valid still. Returns whether she is in again. If not, the
- * device of an admin can hand her join back.
+ * device of an admin can hand her join back. A listed group needs no link.
  * @param id of the group or the roster
  */
 export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
   const { api, store } = session;
+  if (store.tables.chat.at(id).peek()?.listed) return postListedJoin(session, id).then(() => true);
   const code = store.tables.network.at('current').peek()?.joinedBy?.[id];
   if (!code) return false;
   try {

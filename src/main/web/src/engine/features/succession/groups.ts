@@ -30,9 +30,10 @@ export function lastLeave(state: GroupState, ops: readonly Op[], user: Address):
 
 /**
  * The replaced keys that are still in the group or have only just left it, and whose successors were never in it. So
- * nobody is offered whom an admin has removed.
+ * nobody is offered whom an admin has removed. A new key joins a listed group by itself.
  */
 export function vacanciesIn(state: GroupState, ops: readonly Op[], successors: Successors): Vacancy[] {
+  if (state.listed) return [];
   return successors.replaced.value.flatMap(old => {
     const leave = lastLeave(state, ops, old);
     const hasJustLeft = leave && timeOf(leave.hlc) >= successors.of(old)!.time - HANDOVER_MS;

@@ -195,6 +195,8 @@ async function handOver({ session, groups }: LockOutParts, id: ChatId, next: Add
   const writer = new GroupWriter(session, groups);
   try {
     const state = groups.require(id, (await groups.refresh(id)).ops);
+    // Its node removes the old key. A leave would tell the new key not to return.
+    if (state.listed) return;
     const isAdmin = state.admins.includes(session.self);
     if (isAdmin && roleOf(state, next) !== 'admin')
       await writer.change(id, ({ create: { kind } }) => [{ op: 'add', target: next, role: 'admin', kind }]);
@@ -238,7 +240,7 @@ export async function planByLink(session: Session): Promise<LockOutPlan> {
   const stored = await plan(session, true);
   const { chat, group } = session.store.tables;
   const left: Record<ChatId, 'waiting'> = {};
-  for (const id of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer)) {
+  for (const id of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer && !chat.at(id).peek()!.listed)) {
     const ops = (await group.read(id))?.ops ?? [];
     const state = resolved(ops);
     const leave = state && lastLeave(state, ops, session.self);

@@ -2,7 +2,7 @@
 import type { Address } from '../../../model';
 import { concat, hex, sized, unhex } from '../../base/bytes';
 import { type GroupState, membersOf } from '../group';
-import { hash } from '../records';
+import { hash, isLimited } from '../records';
 import type { KeyChanges } from '../rules/key-changes';
 
 /** Nodes and clients let nobody into a group of this size. */
@@ -41,22 +41,31 @@ export function dialogAudience(publicKeys: ReadonlyMap<Address, Uint8Array | und
  * those are named one by one, the newest first.
  */
 function removalsOf(group: GroupState, roster: KeyChanges | undefined): string[] {
-  const leaves = group.memberships.flatMap(({ endedBy }) =>
-    endedBy && endedBy.author === endedBy.target ? endedBy : [],
+  const leaves = group.grants.flatMap(({ role, endedBy }) =>
+    !isLimited(role) && endedBy && endedBy.author === endedBy.target ? endedBy : [],
   );
   const ops = [...leaves, ...(roster?.removals ?? [])].sort((a, b) => b.ts - a.ts || (a.op_id < b.op_id ? 1 : -1));
   return [...new Set([...group.heads, ...ops.map(({ op_id }) => op_id)])];
 }
 
-/** @param gone members who are out of the network by other evidence than `roster` */
+/** The members of a listed group who are no people of the network, although no op of the roster has shut them out. */
+function strangersIn(group: GroupState, roster: KeyChanges | undefined): Address[] {
+  if (!group.listed || !roster) return [];
+  return [...membersOf(group).keys()].filter(
+    one => !roster.isMember(one) && !roster.isRetired(one) && !roster.isRemoved(one),
+  );
+}
+
+/** @param others members who are out of the network by other evidence than `roster` */
 export function groupAudience(
   group: GroupState,
   roster: KeyChanges | undefined,
-  gone: readonly Address[] = [],
+  others: readonly Address[] = [],
 ): Audience {
-  const readers = [...membersOf(group).keys()].filter(one => !roster?.isOut(one) && !gone.includes(one)).sort();
+  const gone = new Set([...others, ...strangersIn(group, roster)]);
+  const readers = [...membersOf(group).keys()].filter(one => !roster?.isOut(one) && !gone.has(one)).sort();
   // No op says that they are gone, but no key that they have may fit any longer.
-  const removals = [...removalsOf(group, roster), ...gone.map(one => one.slice(2).padStart(64, '0')).sort()];
+  const removals = [...removalsOf(group, roster), ...[...gone].map(one => one.slice(2).padStart(64, '0')).sort()];
   const named = new Set(removals);
   const removalBytes = sized(unhex(removals.join('')));
   return {

@@ -8,7 +8,7 @@ import { append } from '../../base/lists';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
 import { isSignedBy } from '../signing';
-import { readTerms, Term } from '../terms';
+import { addressIn, hasFlag, readTerms, Term } from '../terms';
 
 export interface Succession {
   /** Absent if no claim is believed. */
@@ -22,15 +22,11 @@ export interface Succession {
 }
 
 const SIGNATURE_BYTES = 65;
+const ID_BYTES = 32;
 
 /** What a new key signs to agree that it follows an old one. */
 export const consentText = (network: ChatId, old: Address, next: Address): string =>
   `parley/successor/1 ${network} ${old} ${next}`;
-
-function addressIn({ terms }: Op, type: number): Address | undefined {
-  const value = readTerms(terms).get(type);
-  return value?.length === 20 ? `0x${hex(value)}` : undefined;
-}
 
 /** The key that a leave names as its successor. */
 export const successorIn = (op: Op): Address | undefined =>
@@ -45,6 +41,11 @@ export class KeyChanges {
   private readonly joins = new Map<string, Grant[]>();
   /** The invitations that count and have the term `admin`. */
   private readonly forAdmins: Grant[] = [];
+  /** The admins' invitations that count and have the term `approval`, by their add. */
+  private readonly withApproval = new Map<string, { readonly grant: Grant; readonly op: Op }>();
+  private readonly joinsWithApproval: ReadonlySet<Grant>;
+  /** The listed groups that all people join, in the order in which the admins have named them. */
+  readonly groupsForEveryone: readonly ChatId[];
   private readonly consents = new Map<Op, boolean>();
 
   constructor(
@@ -56,11 +57,19 @@ export class KeyChanges {
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
     for (const grant of state.grants) {
       const op = byId.get(grant.add)!;
-      if (grant.role === 'invitation' && readTerms(op.terms).get(Term.admin)?.length === 0) this.forAdmins.push(grant);
+      if (grant.role === 'invitation' && hasFlag(op, Term.admin)) this.forAdmins.push(grant);
+      if (grant.role === 'invitation' && !grant.byLink && hasFlag(op, Term.approval))
+        this.withApproval.set(grant.add, { grant, op });
       const old = grant.role === 'invitation' && addressIn(op, Term.replaces);
       if (old) append(this.invitations, old, grant);
       if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
     }
+    this.joinsWithApproval = new Set([...this.withApproval.keys()].flatMap(add => this.joins.get(add) ?? []));
+    const everyone = [...state.counting]
+      .map(id => byId.get(id)!)
+      .map(({ op, terms }) => (op === 'configure' ? readTerms(terms).get(Term.everyone) : undefined))
+      .findLast(ids => ids && ids.length % ID_BYTES === 0);
+    this.groupsForEveryone = hex(everyone ?? new Uint8Array()).match(/.{64}/g) ?? [];
   }
 
   /** The keys that have named a successor, or that an invitation replaces. */
@@ -107,9 +116,29 @@ export class KeyChanges {
     return [...this.state.byUser.keys()].filter(key => this.isRemoved(key) && !this.isRetired(key)).reverse();
   }
 
+  /** Whether a key has come only by links with approval, and no admin has answered yet. */
+  isWaiting(key: Address): boolean {
+    const adds = membershipsOf(this.state, key);
+    const needsApproval = (join: Grant): boolean => join.until === undefined && this.joinsWithApproval.has(join);
+    return adds.length > 0 && adds.every(needsApproval) && !this.isRetired(key);
+  }
+
+  /** The links with approval that let people in at a time, the newest first. */
+  liveApprovalLinks(now: Time): { readonly address: Address; readonly expires: Time }[] {
+    return [...this.withApproval.values()].reverse().flatMap(({ grant: { add, user, signer, until }, op }) => {
+      const terms = readTerms(op.terms);
+      const numberOf = (type: number, bytes: number): number =>
+        terms.get(type)?.length === bytes ? Number(`0x${hex(terms.get(type)!)}`) : Infinity;
+      const expires = numberOf(Term.expires, 8);
+      const isInForce = until === undefined && roleOf(this.state, signer) === 'admin' && !this.isOut(signer);
+      const hasRoom = (this.joins.get(add)?.length ?? 0) < numberOf(Term.uses, 4);
+      return isInForce && hasRoom && expires > now ? { address: user, expires } : [];
+    });
+  }
+
   /** A key that was never added is not out: a node could simply withhold its join. */
   isOut(key: Address): boolean {
-    return this.isRetired(key) || this.isRemoved(key);
+    return this.isRetired(key) || this.isRemoved(key) || this.isWaiting(key);
   }
 
   isMember(key: Address): boolean {

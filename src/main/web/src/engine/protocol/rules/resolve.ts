@@ -4,7 +4,7 @@ import { append } from '../../base/lists';
 import { groupTimer } from '../conversation/chat-timer';
 import type { Grant, GroupState, Membership, Op } from '../group';
 import { isLimited, type OpRole } from '../records';
-import { historyIn, readTerms, Term } from '../terms';
+import { hasFlag, historyIn, Term } from '../terms';
 import { countAdminOps, isAdd, type Powers } from './admins';
 import { Graph, later, TooComplex } from './graph';
 import { countLimitedOps, type Limited } from './limited';
@@ -30,8 +30,12 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   const limited = countLimitedOps(graph, powers);
   const byAdmins = [...ops.keys()].filter(i => powers[i] !== undefined);
   const counting = [...ops.keys()].filter(i => powers[i] !== undefined || limited.ops.has(i));
-  const grants = grantsOf(graph, all, counting, powers, limited);
-  const memberships = grants.filter((grant): grant is Membership => !isLimited(grant.role));
+  const listed = ops[0]!.kind !== 'network' && hasFlag(ops[0]!, Term.listed);
+  const node = listed ? ops[0]!.author : undefined;
+  const grants = grantsOf(graph, all, counting, powers, limited).map(grant =>
+    grant.addedBy === node ? { ...grant, addedBy: grant.user } : grant,
+  );
+  const memberships = grants.filter((grant): grant is Membership => !isLimited(grant.role) && grant.user !== node);
   const byUser = new Map<Address, Membership[]>();
   memberships.forEach(one => append(byUser, one.user, one));
   const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
@@ -43,7 +47,8 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
     titled,
     timer: groupTimer(byAdmins.map(i => ops[i]!)),
     history: byAdmins.map(i => historyIn(ops[i]!)).findLast(isOn => isOn !== undefined) ?? false,
-    takesResponses: ops[0]!.kind === 'group' || readTerms(ops[0]!.terms).get(Term.responses)?.length === 0,
+    takesResponses: ops[0]!.kind === 'group' || hasFlag(ops[0]!, Term.responses),
+    listed,
     heads: byAdmins
       .filter(i => !covered.has(i))
       .map(i => ops[i]!.op_id)
@@ -52,7 +57,7 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
     memberships,
     byUser,
     admins: [...new Set(admins.map(({ user }) => user))],
-    hasLinks: [...limited.adds.values()].some(({ ends }) => ends.length === 0),
+    hasLinks: !listed && [...limited.adds.values()].some(({ ends }) => ends.length === 0),
     counting: new Set(counting.map(i => ops[i]!.op_id)),
     complete: new Set(graph.indexOf.keys()),
   };

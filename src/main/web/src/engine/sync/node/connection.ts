@@ -5,7 +5,7 @@ import { reportIfUnexpected } from '../../base/errors';
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 30_000;
 /** For a user whom the node does not let in. That ends only when an admin adds the user. */
-const LONGEST_REFUSED_PAUSE_MS = 300_000;
+export const LONGEST_REFUSED_PAUSE_MS = 300_000;
 /** The idle timeout. The node sends something every 30 seconds. */
 const SILENCE_MS = 40_000;
 
@@ -21,8 +21,8 @@ export class Connection {
   constructor(
     private readonly env: Environment,
     private readonly connect: Connect,
-    /** Returns whether the node has refused the user. */
-    private readonly lost: (e: unknown) => boolean,
+    /** Returns the longest pause before the next attempt, unless it is the usual one. */
+    private readonly lost: (e: unknown) => number | undefined,
   ) {}
 
   /** Stays connected until `end`. */
@@ -36,7 +36,7 @@ export class Connection {
         await this.once(end);
       } catch (e) {
         if (end.aborted) reportIfUnexpected(this.env, e);
-        else if (this.lost(e)) longest = LONGEST_REFUSED_PAUSE_MS;
+        else longest = this.lost(e) ?? longest;
       }
       pause = this.env.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
       if (!this.hurried) await this.wait(withJitter(pause, this.env.random), end);

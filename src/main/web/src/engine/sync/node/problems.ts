@@ -6,7 +6,15 @@ import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { ApiError, hasCode, Unreachable } from './api';
 
 /** Whether the node knows that the user is out. After a restore it refuses those too of whom it has never heard. */
-export const isRemoval = ({ members }: Pick<ApiError, 'members'>): boolean => members['reason'] !== undefined;
+export const isRemoval = ({ members: { reason } }: Pick<ApiError, 'members'>): boolean =>
+  reason !== undefined && reason !== 'waiting';
+
+/** Whether the node refuses the user until an admin has approved her. */
+export const isWaiting = (e: unknown): boolean => hasCode(e, 'not_invited') && e.members['reason'] === 'waiting';
+
+/** Whether the user has created or joined listed groups too often today. */
+export const isDailyLimit = (e: unknown): boolean =>
+  hasCode(e, 'rate_limited') && e.members['reason'] === 'daily_limit';
 
 /** Whether the same request can succeed later, perhaps with a new signature. */
 export const isRetryable = (e: ApiError): boolean =>
@@ -38,6 +46,7 @@ export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
   if (e instanceof Unreachable || e instanceof NotLoaded) return { code: 'offline' };
   if (isStorageFull(e)) return { code: 'storage_full' };
   if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
+  if (isDailyLimit(e)) return { code: 'daily_limit' };
   switch (e.code) {
     case 'rate_limited':
     case 'overloaded':
@@ -60,8 +69,13 @@ export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
       return {
         code: e.code,
         ...(isRemoval(e) && { removed: true }),
+        ...(isWaiting(e) && { waiting: true }),
         ...(e.members['reason'] === 'replaced' && { replaced: true }),
       };
+    case 'invitation_ended':
+      // The node has refused a join of a listed group. The refusals of a link say more, and don't come here.
+      if (e.members['reason'] === 'group_full') return { code: 'group_full', limit: MAX_MEMBERS };
+      return { code: e.members['reason'] === 'removed' ? 'banned' : 'group_changed' };
     case 'too_many_invitations':
       return { code: 'replaced_today' };
     case 'quota_exceeded':

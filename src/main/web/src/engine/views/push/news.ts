@@ -146,7 +146,8 @@ export class NewsReader {
     }
     const state = this.groups.require(id, (await this.groups.fetch(id)).ops);
     const { kind } = state.create;
-    require(kind !== 'network', 'a chat');
+    require(kind !== 'network' &&
+      (!state.listed || this.tables.network.get('current')?.roster !== undefined), 'a chat');
     const update = (old = newChat(id, { kind }, this.session.env.now())) =>
       withMembership({ ...old, title: clean(state.title) }, state, self, this.session.env.now());
     return (await this.tables.chat.change(id, update))!;

@@ -1,0 +1,79 @@
+/** What the user does with listed groups. */
+import { type ChatId, Refusal } from '../../../model';
+import type { ListedGroup, ListedGroups } from '../../../network';
+import { hex, uint, unhex } from '../../base/bytes';
+import { tolerate } from '../../base/errors';
+import { clean } from '../../protocol/names';
+import { writeTerms } from '../../protocol/terms';
+import { isHash, require } from '../../protocol/wire';
+import type { Roster } from '../../sync/roster';
+import { changeAsAdmin, explained } from '../network/invitations';
+import { joinDueGroups, joinListed, listedGroups, type ListingParts } from './listing';
+
+const MAX_GROUPS_FOR_EVERYONE = 16;
+
+export interface ListedParts extends ListingParts {
+  readonly roster: Roster;
+}
+
+export class ListedActions implements ListedGroups {
+  constructor(private readonly parts: ListedParts) {}
+
+  private get session() {
+    return this.parts.session;
+  }
+
+  list(): Promise<readonly ListedGroup[]> {
+    const { compare } = new Intl.Collator();
+    return explained(this.session.env, async () =>
+      (await listedGroups(this.session)).sort(
+        (a, b) => Number(b.forEveryone) - Number(a.forEveryone) || compare(a.title, b.title),
+      ),
+    );
+  }
+
+  join(chat: ChatId): Promise<void> {
+    return explained(this.session.env, () => joinListed(this.parts, chat));
+  }
+
+  create(kind: ListedGroup['kind'], title: string, history: boolean): Promise<ChatId> {
+    const { api, env } = this.session;
+    return explained(env, async () => {
+      const terms = history ? writeTerms({ history: uint(1, 1) }) : undefined;
+      const draft = { kind, title: clean(title), nonce: hex(env.random(16)), terms };
+      const { chat_id: id } = await api.post<{ chat_id: unknown }>('/network/groups', draft);
+      require(isHash(id), 'an id');
+      await this.parts.groups.refresh(id);
+      return id;
+    });
+  }
+
+  setForEveryone(chat: ChatId, isOn: boolean): Promise<void> {
+    const { session } = this;
+    const { roster } = this.parts;
+    return explained(session.env, async () => {
+      const [{ groupsForEveryone }, listed] = await Promise.all([roster.verify(), listedGroups(session)]);
+      const others = groupsForEveryone.filter(one => one !== chat && listed.some(({ id }) => id === one));
+      const all = isOn ? [...others, chat] : others;
+      if (all.length > MAX_GROUPS_FOR_EVERYONE)
+        throw new Refusal({ code: 'too_many_for_everyone', limit: MAX_GROUPS_FOR_EVERYONE });
+      const terms = writeTerms({ everyone: unhex(all.join('')) });
+      await changeAsAdmin(session, { id: roster.id!, kind: 'network' }, [
+        { op: 'configure', target: session.self, role: 'member', terms },
+      ]);
+    });
+  }
+
+  /** After a failure the user is in the network all the same, and the leader tab joins the groups later. */
+  async arrive(): Promise<ChatId | undefined> {
+    const { env, store } = this.session;
+    const [changes] = await Promise.all([
+      this.parts.roster.verify().catch(tolerate(env)),
+      joinDueGroups(this.parts).catch(tolerate(env)),
+    ]);
+    await store.tables.network.change('current', old =>
+      old?.asked === undefined ? old : { ...old, asked: undefined },
+    );
+    return changes?.groupsForEveryone.find(id => store.tables.chat.at(id).peek()?.role);
+  }
+}

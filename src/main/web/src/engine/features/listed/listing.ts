@@ -1,0 +1,79 @@
+/** Lists and joins the groups that are open to all people of a private network. */
+import type { ChatId } from '../../../model';
+import type { ListedGroup } from '../../../network';
+import { reportIfUnexpected } from '../../base/errors';
+import { clean } from '../../protocol/names';
+import { resolved } from '../../protocol/rules/resolve';
+import { isHash, require } from '../../protocol/wire';
+import type { Groups } from '../../sync/groups';
+import { isDailyLimit, isTemporary } from '../../sync/node/problems';
+import { postOps } from '../../sync/op-sender';
+import type { Session } from '../../sync/session';
+import { acceptChat, type AcceptParts } from '../actions/accept';
+import { lastLeave } from '../succession/groups';
+
+const PAGE = 100;
+const MAX_PAGES = 20;
+const TITLE_CHARS = 256;
+const STATES: readonly ListedGroup['state'][] = ['member', 'open', 'due', 'banned'];
+
+interface WireListedGroup extends Omit<ListedGroup, 'id' | 'forEveryone'> {
+  readonly chat_id: ChatId;
+  readonly everyone: boolean;
+}
+
+export interface ListingParts extends AcceptParts {
+  readonly groups: Groups;
+}
+
+function checked({ chat_id: id, kind, title, members, admins, everyone, state }: WireListedGroup): ListedGroup {
+  require(isHash(id) && (kind === 'group' || kind === 'channel') && STATES.includes(state), 'fields');
+  require(typeof title === 'string' && [members, admins].every(Number.isSafeInteger), 'fields');
+  return { id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, admins, forEveryone: everyone, state };
+}
+
+/** The listed groups by the node's word. */
+export async function listedGroups({ api }: Session): Promise<ListedGroup[]> {
+  const all: ListedGroup[] = [];
+  for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
+    const { groups, next } = await api.get<{ groups: WireListedGroup[]; next: unknown }>(
+      `/network/groups?limit=${PAGE}${after}`,
+    );
+    require(Array.isArray(groups), 'a list of groups');
+    all.push(...groups.slice(0, PAGE).map(checked));
+    if (!isHash(next)) break;
+    after = `&after=${next}`;
+  }
+  return all;
+}
+
+/** Asks the node to sign the user's join. It changes nothing for a member. */
+export const postListedJoin = ({ api }: Session, id: ChatId): Promise<void> =>
+  postOps(api, `/network/groups/${id}/join`, {});
+
+export async function joinListed(parts: ListingParts, id: ChatId): Promise<void> {
+  await postListedJoin(parts.session, id);
+  await parts.groups.refresh(id);
+  await acceptChat(parts, id);
+}
+
+/** A node that was restored from a backup may have forgotten that the user has left. */
+async function hasLeft({ self, store }: Session, id: ChatId): Promise<boolean> {
+  const { ops = [] } = (await store.tables.group.read(id)) ?? {};
+  const state = resolved(ops);
+  return state !== undefined && lastLeave(state, ops, self) !== undefined;
+}
+
+/** Joins the groups in which the user belongs. It fails only if another attempt may do better. */
+export async function joinDueGroups(parts: ListingParts): Promise<void> {
+  const { session } = parts;
+  let failure: unknown;
+  for (const { id, state } of await listedGroups(session)) {
+    if (state !== 'due' || (await hasLeft(session, id))) continue;
+    await joinListed(parts, id).catch(e => {
+      reportIfUnexpected(session.env, e);
+      if (isTemporary(e) && !isDailyLimit(e)) failure = e;
+    });
+  }
+  if (failure) throw failure;
+}
