@@ -136,6 +136,7 @@ class LostCommandTest {
     Files.delete(directory.resolve("dora.db"));
 
     assertThat(run("dora", "chat inbox").lines())
+        .filteredOn(line -> line.contains(ben))
         .singleElement()
         .asString()
         .contains("\"Benny\" (muted)");

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.text.ChatSetting;
+import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
@@ -71,6 +72,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("receipts", () -> new ReceiptsCommand(this));
     subcommand("devices", () -> new DevicesCommand(this));
     subcommand("group", () -> new GroupCommand(this));
+    subcommand("groups", () -> new GroupsCommand(this));
     subcommand("join", () -> new JoinCommand(this));
     subcommand("name", () -> new NameCommand(this));
     subcommand("picture", () -> PictureCommand.ofUser(this));
@@ -88,6 +90,15 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   /** Prints a warning if the answer has only what this device had before. */
   void explain(Answer<?> answer) {
     ChatFormat.warning(answer).ifPresent(err()::println);
+  }
+
+  /**
+   * Joins the listed groups that the user belongs in. If that fails, the next {@code inbox} does
+   * it.
+   */
+  void joinDue(BlockingClient link) {
+    link.await(link.chat().network().joinDue().otherwise(List.of()))
+        .forEach(group -> err().println(ListedGroupText.joined(group)));
   }
 
   /** Connects as the key file's user. */

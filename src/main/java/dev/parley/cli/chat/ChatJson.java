@@ -12,6 +12,7 @@ import dev.parley.client.chat.Quote;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
+import dev.parley.client.network.ListedGroup;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonArray;
@@ -189,6 +190,17 @@ final class ChatJson {
       json.put("control", Base64.getEncoder().encodeToString(last.control().view()));
     }
     return json;
+  }
+
+  static JsonObject listed(ListedGroup group) {
+    return new JsonObject()
+        .put("chat_id", group.chat().toHex())
+        .put("kind", group.kind().toString())
+        .put("title", group.title())
+        .put("members", group.members())
+        .put("admins", group.admins())
+        .put("everyone", group.forEveryone())
+        .put("state", group.state().toString());
   }
 
   static JsonObject member(Member member) {

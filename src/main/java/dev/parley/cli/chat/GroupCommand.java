@@ -13,6 +13,7 @@ import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.client.chat.KeyChangeClient;
+import dev.parley.client.network.ListedGroup;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** {@code parley chat group}: groups and channels. */
+/** {@code parley chat group}: makes and changes groups. */
 final class GroupCommand extends Command {
 
   private static final String GROUP = "GROUP";
@@ -37,7 +38,7 @@ final class GroupCommand extends Command {
   private final ChatCommand chat;
 
   GroupCommand(ChatCommand chat) {
-    super("Make and change groups and channels.");
+    super("Make and change groups.");
     this.chat = chat;
     subcommand("add", Add::new);
     subcommand("create", Create::new);
@@ -57,8 +58,14 @@ final class GroupCommand extends Command {
     private final Argument<String> title = parameter("TITLE", String.class);
     private final Argument<List<Address>> members =
         parameters(MEMBER, Address.class, "The initial members.").optional();
-    private final Argument<Boolean> channel =
-        flag("--channel", "A channel, in which only admins write and the others react.");
+    private final Argument<Boolean> listed =
+        flag("--listed", "Everybody in the private network can find it, and join.");
+
+    private final Argument<Boolean> everyone =
+        flag("--everyone", "With --listed, for admins of the network: all people join it.");
+
+    private final Argument<Boolean> announcements =
+        flag("--announcements", "Only admins write, and the others react.");
     private final Argument<Boolean> history =
         flag("--history", "New members see earlier messages.");
 
@@ -68,8 +75,22 @@ final class GroupCommand extends Command {
 
     @Override
     public void run() {
+      if (everyone.get() && !listed.get()) {
+        throw wrongUsage("--everyone needs --listed");
+      } else if (listed.get() && !members.get().isEmpty()) {
+        throw wrongUsage("a listed group takes no MEMBER: people join it by themselves");
+      }
       try (BlockingClient link = chat.open()) {
-        ChatKind kind = channel.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
+        ChatKind kind = announcements.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
+        if (listed.get()) {
+          ListedGroup made =
+              link.await(
+                  link.chat()
+                      .network()
+                      .createListed(kind, title.get(), history.get(), everyone.get()));
+          chat.print(ChatJson.listed(made), made.chat());
+          return;
+        }
         Map<Address, Role> roles = new LinkedHashMap<>();
         members.get().forEach(member -> roles.put(member, Role.MEMBER));
         printChat(

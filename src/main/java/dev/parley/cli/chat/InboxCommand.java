@@ -42,6 +42,7 @@ final class InboxCommand extends Command implements Runnable {
   public void run() {
     try (BlockingClient link = chat.open()) {
       link.sync();
+      chat.joinDue(link);
       ChatClient client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
       Answer<ConversationPage> answer =

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.link.LinkFormat;
@@ -17,8 +18,11 @@ import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
+import dev.parley.client.network.ListedGroup;
+import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.FailureText;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -26,12 +30,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** {@code parley chat join}: joins a group or a private network by a link. */
+/** {@code parley chat join}: joins a listed group, or follows a link. */
 final class JoinCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<String> text =
-      parameter("LINK", String.class, "The link, in quotes. `-` reads it from standard input.");
+      parameter(
+          "GROUP",
+          String.class,
+          "The title or id of a listed group, or a link in quotes.",
+          "`-` reads it from standard input.");
   private final Argument<String> name =
       option(
           "--name",
@@ -42,15 +50,36 @@ final class JoinCommand extends Command implements Runnable {
 
   JoinCommand(ChatCommand chat) {
     super(
-        "Join a group or a private network by a link.",
-        "Without --node and PARLEY_NODE, it uses the node that the link names.",
+        "Join a listed group, or a group or a private network by a link.",
+        "For a link, it uses the node that the link names, unless --node or PARLEY_NODE is given.",
         "It writes the node into the key file, so that later commands need no --node.");
     this.chat = chat;
   }
 
   @Override
   public void run() {
-    JoinLink link = JoinLink.parse(textOrInput(text.get()));
+    String typed = textOrInput(text.get()).strip();
+    if (ListedGroupText.isLink(typed)) {
+      follow(JoinLink.parse(typed));
+    } else if (look.get() || name.get() != null) {
+      throw wrongUsage("--look and --name need a link");
+    } else {
+      joinListed(typed);
+    }
+  }
+
+  private void joinListed(String typed) {
+    try (BlockingClient node = chat.open()) {
+      NetworkClient network = node.chat().network();
+      ListedGroup group = ListedGroupText.find(node.await(network.listedGroups()), typed);
+      node.await(network.joinListed(group.chat()));
+      ListedGroup joined =
+          ListedGroupText.find(node.await(network.listedGroups()), group.chat().toHex());
+      chat.print(ChatJson.listed(joined), ListedGroupText.joined(joined));
+    }
+  }
+
+  private void follow(JoinLink link) {
     if (name.get() != null) {
       // A bad name must fail before the link is used up.
       IdentityBlob.EMPTY.withName(name.get());
@@ -59,13 +88,22 @@ final class JoinCommand extends Command implements Runnable {
         look.get() ? chat.openAnonymously(link.node()) : chat.open(link.node())) {
       if (look.get()) {
         LinkPreview preview = node.await(LinkClient.of(node.client()).look(link));
-        print(preview, "This link leads to ");
+        print(preview, "This link leads to ", LinkFormat.json(preview));
         return;
       }
       LinkPreview joined = join(node, link);
-      print(joined, "You joined ");
+      boolean isWaiting = joined.needsApproval() && node.await(node.chat().network().isWaiting());
+      print(
+          joined,
+          isWaiting ? "You asked to join " : "You joined ",
+          LinkFormat.json(joined).put("waiting", isWaiting));
       boolean isRemembered = remember(node);
-      publishIdentity(node, joined);
+      publishIdentity(node, joined, isWaiting);
+      if (isWaiting) {
+        err().println("An admin must approve that. `parley chat inbox` shows whether you are in.");
+        return;
+      }
+      chat.joinDue(node);
       if (!chat.json()) {
         advise(link, joined, url(node), isRemembered);
       }
@@ -108,9 +146,9 @@ final class JoinCommand extends Command implements Runnable {
     return true;
   }
 
-  private void print(LinkPreview preview, String start) {
+  private void print(LinkPreview preview, String start, JsonObject json) {
     if (chat.json()) {
-      out().println(Printable.json(LinkFormat.json(preview)));
+      out().println(Printable.json(json));
     } else {
       out()
           .println(
@@ -124,12 +162,12 @@ final class JoinCommand extends Command implements Runnable {
   }
 
   /** Until then nobody can encrypt for the user. A network may have purged the old identity. */
-  private void publishIdentity(BlockingClient node, LinkPreview joined) {
+  private void publishIdentity(BlockingClient node, LinkPreview joined, boolean isWaiting) {
     OwnKeys keys = node.encrypted().keys();
     KeyStatus status = node.await(joined.network() == null ? keys.check() : keys.restore());
     if (name.get() != null) {
       node.await(node.encrypted().setName(name.get()));
-    } else if (terminal().isAttended() && !chat.json() && !hasName(node)) {
+    } else if (terminal().isAttended() && !chat.json() && (isWaiting || !hasName(node))) {
       askForName(node);
     }
     if (!(status instanceof KeyStatus.Ready)) {

@@ -7,6 +7,7 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
+import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.chat.LockedOut;
 import dev.parley.client.store.ChatStorage;
@@ -59,6 +60,10 @@ final class LostCommand extends Command implements Callable<Void> {
       LockedOut left =
           old.await(by == null ? changes.lockOut(key, storage) : changes.lockOut(key, storage, by));
 
+      try (BlockingClient now =
+          BlockingClient.blocking(ClientOptions.of(old.client().urls(), key), storage)) {
+        chat.joinDue(now);
+      }
       advise(left, old.client().address());
       next.markDone(old.client().address());
     }
@@ -78,7 +83,7 @@ final class LostCommand extends Command implements Callable<Void> {
     }
     if (by == null && !yes.get()) {
       confirm(
-          "This locks out all your devices for good, and gives this one a new key. Groups in which you are no admin must add you again. Do that?");
+          "This locks out all your devices for good, and gives this one a new key. Closed groups in which you are no admin must add you again. Do that?");
     }
     return next.create(
         light.get(),

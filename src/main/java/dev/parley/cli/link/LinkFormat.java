@@ -9,6 +9,7 @@ import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.client.network.NewLink;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -25,9 +26,11 @@ public final class LinkFormat {
   public static String limits(NewLink made) {
     return "%s %s, until %s."
         .formatted(
-            made.membersOnly()
-                ? "Only admins can invite new people, so only members of the network can join with this link:"
-                : "Anyone with this link can join" + (made.forAdmin() ? " as an admin:" : ":"),
+            made.needsApproval()
+                ? "Anyone with this link can ask to join, and an admin must approve:"
+                : made.membersOnly()
+                    ? "Only admins can invite new people, so only members of the network can join with this link:"
+                    : "Anyone with this link can join" + (made.forAdmin() ? " as an admin:" : ":"),
             made.uses() == 1 ? "once" : made.uses() + " times",
             TimeText.date(made.expires()));
   }
@@ -39,13 +42,14 @@ public final class LinkFormat {
         .put("expires", made.expires())
         .put("uses", made.uses())
         .put("members_only", made.membersOnly())
-        .put("admin", made.forAdmin());
+        .put("admin", made.forAdmin())
+        .put("approval", made.needsApproval());
   }
 
   /**
    * The lines of a listed link.
    *
-   * @param secret null unless the user has made it
+   * @param secret null if the user cannot compute it
    */
   public static List<String> lines(Link link, JoinLink secret, Map<Address, String> names) {
     String uses = link.uses() == Link.NO_LIMIT ? "" : " of " + link.uses();
@@ -62,7 +66,9 @@ public final class LinkFormat {
                 link.used(),
                 uses,
                 until,
-                link.forAdmin() ? ", for an admin" : target,
+                link.forAdmin()
+                    ? ", for an admin"
+                    : link.needsApproval() ? ", with approval" : target,
                 user(link.maker(), names.get(link.maker()))));
     if (secret != null && link.state() == Link.State.LIVE) {
       lines.add("  " + secret.url());
@@ -81,7 +87,7 @@ public final class LinkFormat {
   }
 
   /**
-   * @param secret null unless the user has made it
+   * @param secret null if the user cannot compute it
    */
   public static JsonObject json(Link link, JoinLink secret) {
     return new JsonObject()
@@ -94,6 +100,7 @@ public final class LinkFormat {
         .put("used", link.used())
         .put("for_nodes", link.forNodes())
         .put("admin", link.forAdmin())
+        .put("approval", link.needsApproval())
         .put("group", link.group() == null ? null : link.group().toHex())
         .put("joined", new JsonArray(link.joined().stream().map(Address::toString).toList()))
         .put("url", secret == null ? null : secret.url());
@@ -122,7 +129,15 @@ public final class LinkFormat {
   }
 
   private static String name(Destination to) {
-    return "the " + to.kind() + ' ' + Printable.quoted(to.title());
+    return name(to.kind(), to.title());
+  }
+
+  /** Such as: the announcement group "News". */
+  public static String name(ChatKind kind, String title) {
+    return "the "
+        + (kind == ChatKind.CHANNEL ? "announcement group" : kind)
+        + ' '
+        + Printable.quoted(title);
   }
 
   public static JsonObject json(LinkPreview preview) {
@@ -146,6 +161,7 @@ public final class LinkFormat {
             .put("chat_id", to.chat().toHex())
             .put("kind", to.kind().toString())
             .put("title", to.title())
-            .put("members", to.members());
+            .put("members", to.members())
+            .put("approval", to.needsApproval());
   }
 }

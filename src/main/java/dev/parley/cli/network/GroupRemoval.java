@@ -1,5 +1,6 @@
 package dev.parley.cli.network;
 
+import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage.Conversation;
@@ -11,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Removes people from the groups in which the user is an admin. One failure stops no other. */
+/**
+ * Removes people from the closed groups in which the user is an admin. One failure stops no other.
+ */
 final class GroupRemoval {
 
   private final Session session;
@@ -25,17 +28,18 @@ final class GroupRemoval {
 
   /** Returns false if something failed. It has printed what. */
   boolean remove(Set<Address> people) {
-    for (Conversation group : attempt(groups.all(), "Cannot list your groups").orElse(List.of())) {
+    for (Conversation group :
+        attempt(groups.closed(), "Cannot list your groups").orElse(List.of())) {
       String title = Printable.quoted(group.title());
       attempt(groups.removable(group.chat(), people), "Cannot list the members of " + title)
           .orElse(List.of())
-          .forEach(person -> remove(person, group, title));
+          .forEach(person -> remove(person, group));
     }
     return !hasFailed;
   }
 
-  private void remove(Address person, Conversation group, String title) {
-    String what = person + " from the " + group.kind() + ' ' + title;
+  private void remove(Address person, Conversation group) {
+    String what = person + " from " + LinkFormat.name(group.kind(), group.title());
     JsonObject json =
         new JsonObject().put("removed", person.toString()).put("chat_id", group.chat().toHex());
     attempt(session.link().client().groups().remove(group.chat(), person), "Cannot remove " + what)

@@ -26,6 +26,12 @@ final class InviteCommand extends Command implements Runnable {
   private final Argument<Boolean> admin =
       flag("--admin", "A link for one new person, who becomes an admin.");
 
+  private final Argument<Boolean> approval =
+      flag(
+          "--approval",
+          "The lasting link for a poster: whoever joins by it waits for an admin.",
+          "Every member can print it. If there is none, an admin makes it.");
+
   InviteCommand(NetworkCommand parent) {
     super("Make a link that lets a person or a node into the network, and print it.");
     this.parent = parent;
@@ -37,6 +43,9 @@ final class InviteCommand extends Command implements Runnable {
     if (admin.get() && (forNode.get() || options.uses() > 1)) {
       throw wrongUsage("a link with --admin is for one person");
     }
+    if (approval.get() && (admin.get() || forNode.get() || limits.isGiven())) {
+      throw wrongUsage("--approval takes none of --admin, --for-node, --uses and --expires");
+    }
     parent.run(this, session -> parent.print(session, make(session, options)));
     if (forNode.get()) {
       err().println(FOR_NODE);
@@ -45,7 +54,9 @@ final class InviteCommand extends Command implements Runnable {
 
   private NewLink make(Session session, LinkOptions options) {
     LinkClient links = LinkClient.of(session.link().client());
-    if (admin.get()) {
+    if (approval.get()) {
+      return session.link().await(links.withApproval());
+    } else if (admin.get()) {
       return session.link().await(links.forAdmin(options.lifetime()));
     }
     return session.link().await(forNode.get() ? links.forNode(options) : links.forPerson(options));

@@ -55,6 +55,7 @@ public final class NetworkCommand extends Command {
     subcommand("invite", () -> new InviteCommand(this));
     subcommand("links", () -> new LinksCommand(this));
     subcommand("members", () -> new MembersCommand(this));
+    subcommand("approve", () -> new ApproveCommand(this));
     subcommand("add", () -> new AddCommand(this));
     subcommand("remove", () -> new RemoveCommand(this));
     subcommand("replace", () -> new ReplaceCommand(this));

@@ -95,6 +95,7 @@ final class NetworkFormat {
         .put("name", network.name())
         .put("root", network.root().toString())
         .put("people", network.people())
+        .put("waiting", new JsonArray(network.waiting().stream().map(Address::toString).toList()))
         .put("role", network.role().toString())
         .put("stored", network.stored())
         .put("settings", settings)

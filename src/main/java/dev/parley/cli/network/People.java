@@ -73,6 +73,10 @@ final class People {
         String standing = one.role() + " since " + TimeText.date(one.since());
         all.add(new Person(one.address(), one.name(), standing));
       }
+      session
+          .link()
+          .await(session.admin().names(session.network().waiting()))
+          .forEach((address, name) -> all.add(new Person(address, name, "waits for approval")));
       for (NetworkNode node : session.network().nodes()) {
         all.add(new Person(node.address(), Objects.requireNonNullElse(node.name(), ""), NODE));
       }

@@ -39,9 +39,9 @@ final class RemoveCommand extends Command implements Runnable {
 
   RemoveCommand(NetworkCommand parent) {
     super(
-        "Remove a person or a node, or revoke a link.",
-        "The link that they came by stops working, and other nodes that came by it go too.",
-        "With --key, people are also removed from the groups in which you are an admin.",
+        "Remove a person or a node, decline somebody who waits, or revoke a link.",
+        "The link that they came by stops working, unless it needs approval. Other nodes that came by it go too.",
+        "People leave all listed groups, and with --key the closed groups in which you are an admin.",
         "What they have written stays; `parley network purge` deletes it.");
     this.parent = parent;
   }
@@ -66,7 +66,9 @@ final class RemoveCommand extends Command implements Runnable {
       return;
     }
     Set<Address> removed = new HashSet<>();
-    boolean isPerson = session.link().await(session.admin().isPerson(target));
+    boolean isPerson =
+        network.waiting().contains(target)
+            || session.link().await(session.admin().isPerson(target));
     if (isPerson || network.hasNode(target)) {
       List<Address> along =
           alone.get() ? List.of() : session.link().await(session.admin().takenAlong(target));
@@ -80,6 +82,7 @@ final class RemoveCommand extends Command implements Runnable {
     if (isPerson) {
       removed.add(target);
     }
+    network.waiting().forEach(removed::remove);
     if (!removed.isEmpty() && !isSelf(session, target)) {
       removeFromGroups(session, removed);
     }
@@ -177,7 +180,9 @@ final class RemoveCommand extends Command implements Runnable {
   private void warnOfSharedLinks(Session session) {
     List<Link> links =
         session.link().await(LinkClient.of(session.link().client()).list(session.network().id()));
-    if (links.stream().anyMatch(link -> link.state() == Link.State.LIVE && link.uses() > 1)) {
+    if (links.stream()
+        .anyMatch(
+            link -> link.state() == Link.State.LIVE && link.uses() > 1 && !link.needsApproval())) {
       err()
           .println(
               "Links for several people still work, and may be known to them: parley network links");
@@ -186,11 +191,13 @@ final class RemoveCommand extends Command implements Runnable {
 
   private void removeFromGroups(Session session, Set<Address> people) {
     if (isSelf(session, session.network().root())) {
-      err().println("They stay in their groups until the admins of these groups remove them.");
+      err().println("They stay in closed groups until the admins of these groups remove them.");
       return;
     }
     boolean isDone = new GroupRemoval(session).remove(people);
-    err().println("Groups in which you are no admin keep them until their admins remove them.");
+    err()
+        .println(
+            "Closed groups in which you are no admin keep them until their admins remove them.");
     if (!isDone) {
       throw new Failure(
           "they are out of the network, but may still be in a group of yours:"

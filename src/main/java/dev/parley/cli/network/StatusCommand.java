@@ -47,6 +47,11 @@ final class StatusCommand extends Command implements Runnable {
     }
     out().println("id              " + network.id());
     out().println("people          " + network.people());
+    if (!network.waiting().isEmpty()) {
+      out()
+          .println(
+              "waiting         " + network.waiting().size() + ": see `parley network approve`");
+    }
     NetworkFormat.settings(network).forEach(out()::println);
     out().println();
     out().println("Nodes:");

@@ -34,4 +34,9 @@ public record LinkPreview(
   public LinkPreview {
     nodes = List.copyOf(nodes);
   }
+
+  /** Whether a newcomer to the network waits for an admin. */
+  public boolean needsApproval() {
+    return network != null && network.needsApproval();
+  }
 }

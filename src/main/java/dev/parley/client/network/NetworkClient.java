@@ -101,11 +101,7 @@ public final class NetworkClient {
 
   private List<Colleague> colleagues(Network network) {
     List<Member> members =
-        lists.members(
-            network.id(),
-            member ->
-                !member.address().equals(network.root())
-                    && !network.waiting().contains(member.address()));
+        lists.members(network.id(), member -> !member.address().equals(network.root()));
     Map<Address, Identity> identities =
         await(client.identities(members.stream().map(Member::address).toList()));
     return members.stream()
@@ -143,7 +139,7 @@ public final class NetworkClient {
         });
   }
 
-  /** Whether a key is an admin or a member of the network, or waits for approval. */
+  /** Whether a key is an admin or a member of the network. */
   public Future<Boolean> isPerson(Address address) {
     return procedures.call(
         () -> !lists.membersAmong(lists.requireNetwork().id(), Set.of(address)).isEmpty());

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.cli.chat.text.ChatSetting;
 import dev.parley.cli.chat.text.DeviceLines;
 import dev.parley.cli.chat.text.HistorySetting;
+import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Receipt;
@@ -12,6 +13,7 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -144,6 +146,30 @@ public final class Commands {
                     .map(one -> one.address() + "  " + one.name())
                     .toList(),
                 "Nobody found."));
+  }
+
+  void showListed() {
+    model.core.use(
+        client.network().listedGroups(),
+        all ->
+            show(
+                ListedGroupText.byTitle(all).stream().map(ListedGroupText::line).toList(),
+                ListedGroupText.NONE));
+  }
+
+  void join(String typed) {
+    if (ListedGroupText.isLink(typed)) {
+      links.join(typed);
+      return;
+    }
+    model.leaving();
+    NetworkClient network = client.network();
+    model.core.use(
+        network
+            .listedGroups()
+            .map(all -> ListedGroupText.find(all, typed))
+            .compose(group -> network.joinListed(group.chat()).map(group)),
+        group -> model.open(model.joined(group)));
   }
 
   void showDevices() {

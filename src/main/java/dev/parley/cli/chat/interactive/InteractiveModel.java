@@ -6,9 +6,12 @@ import dev.parley.cli.chat.text.DeviceLines;
 import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.chat.text.TypedText;
+import dev.parley.client.ApiException;
+import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatList;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatModel;
@@ -18,9 +21,11 @@ import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.network.ListedGroup;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +47,9 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   public final Colleagues colleagues;
 
   private final Map<String, Boolean> told = new BoundedMap<>(MAX_TOLD);
+
+  /** Whether the node has refused the user only for lack of an admin's approval. */
+  private boolean isWaiting;
 
   /**
    * @param marksRead whether to publish the user's read positions
@@ -150,7 +158,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
       case CONNECTING -> "Connecting…";
       case LIVE -> core.nodes() == 1 ? "Connected." : "Connected, " + core.nodes() + " nodes.";
       case OFFLINE -> "Offline. You can read and write; it is sent later.";
-      case NOT_INVITED -> Notices.NOT_INVITED;
+      case NOT_INVITED -> isWaiting ? Notices.WAITING : Notices.NOT_INVITED;
     };
   }
 
@@ -196,6 +204,31 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   @Override
   public void connected() {
     newDevice();
+    joinDue();
+  }
+
+  /** A group becomes due when it is named for everyone, or when its node has removed the user. */
+  @Override
+  public void applied(ChatEvent event) {
+    if (event instanceof ChatEvent.Other it && it.event() instanceof GroupChange change) {
+      boolean isRemoval = change.standing() == null && !change.author().equals(self);
+      if (change.isOfNetwork() ? change.op().type() == OpType.CONFIGURE : isRemoval) {
+        joinDue();
+      }
+    }
+  }
+
+  /** If it fails, the next connection tries again. */
+  private void joinDue() {
+    core.use(
+        core.client().network().joinDue(), groups -> groups.forEach(this::joined), failure -> {});
+  }
+
+  /** Lists a group that the user has just joined. */
+  Chat joined(ListedGroup group) {
+    Chat chat = core.joined(new Recipient.Group(group.chat()));
+    core.loadGroup(chat);
+    return chat;
   }
 
   @Override
@@ -246,6 +279,9 @@ public abstract class InteractiveModel implements ChatModel.Listener {
 
   @Override
   public void failed(Throwable failure) {
+    if (ApiException.hasCode(failure, "not_invited")) {
+      isWaiting = ApiException.isWaiting(failure);
+    }
     warn(Notices.of(failure));
   }
 }

@@ -190,6 +190,7 @@ final class LineModel extends InteractiveModel {
 
   @Override
   public void applied(ChatEvent event) {
+    super.applied(event);
     if (event instanceof ChatEvent.Received it) {
       arrived(it.message());
     } else if (event instanceof ChatEvent.Decrypted it) {

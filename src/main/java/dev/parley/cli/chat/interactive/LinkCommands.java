@@ -51,9 +51,12 @@ final class LinkCommands {
     model.core.use(
         client.links().join(link),
         joined -> {
+          // If the user must wait for approval, the new connection says so.
           model.core.admitted();
           LinkFormat.chat(link, joined).ifPresent(chat -> model.open(model.core.joined(chat)));
-          model.tell("You joined " + LinkFormat.destination(joined) + '.');
+          if (!joined.needsApproval()) {
+            model.tell("You joined " + LinkFormat.destination(joined) + '.');
+          }
         },
         failure -> refused(link, failure));
   }

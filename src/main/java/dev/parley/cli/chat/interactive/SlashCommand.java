@@ -65,8 +65,10 @@ public enum SlashCommand {
       "TITLE [ADDRESS…]",
       "make a group, with its first members",
       (commands, title) -> commands.create(ChatKind.GROUP, title)),
-  GROUP_CHANNEL(
-      "TITLE", "make a channel", (commands, title) -> commands.create(ChatKind.CHANNEL, title)),
+  GROUP_ANNOUNCE(
+      "TITLE",
+      "make an announcement group, in which only admins write",
+      (commands, title) -> commands.create(ChatKind.CHANNEL, title)),
   GROUP_ADD("WHO", "add a member", (commands, who) -> commands.add(who, Role.MEMBER)),
   GROUP_ADMIN("WHO", "make somebody an admin", (commands, who) -> commands.add(who, Role.ADMIN)),
   GROUP_REMOVE("WHO", "remove a member", Commands::remove),
@@ -78,7 +80,8 @@ public enum SlashCommand {
       "",
       "make a link to this group; outside of a group, one to you",
       (commands, none) -> commands.links.make()),
-  JOIN("LINK", "join a group by a link", (commands, link) -> commands.links.join(link)),
+  GROUPS("", "list the groups that everybody may join", (commands, none) -> commands.showListed()),
+  JOIN("GROUP", "join one of them by its title, or any group by a link", Commands::join),
   PEOPLE("[TEXT]", "list who is in your private network, or search there", Commands::showPeople),
   BLOCK("[WHO]", "hide what the other person writes, or somebody else", Commands::block),
   UNBLOCK("[WHO]", "show it again", Commands::unblock),

@@ -13,6 +13,9 @@ public final class Notices {
   public static final String NOT_INVITED =
       "You are not in this private network. Ask one of its admins.";
 
+  public static final String WAITING =
+      "You have asked to join, and an admin must still approve that. Try again later.";
+
   private Notices() {}
 
   /** Explains why a dialog with a blocked user is empty, and names the command that undoes it. */
@@ -59,7 +62,7 @@ public final class Notices {
   private static String of(ApiException refusal) {
     return switch (refusal.code()) {
       case "not_member" -> "You are no longer in this group.";
-      case "not_invited" -> NOT_INVITED;
+      case "not_invited" -> ApiException.isWaiting(refusal) ? WAITING : NOT_INVITED;
       case "quota_exceeded" ->
           "Your storage is full. Short texts still work. Ask an admin of the network for more space.";
       case "disk_low" ->
@@ -70,7 +73,10 @@ public final class Notices {
       case "group_busy" -> "This change is taking longer than usual. Check the group in a moment.";
       case "group_frozen" ->
           "This node can't update this group any more. Start a new group, or tell the node's operator.";
-      case "rate_limited", "overloaded" -> "The node is busy. Try again in a few seconds.";
+      case "rate_limited", "overloaded" ->
+          refusal.isDailyLimit()
+              ? "You have done that too often today. Try again tomorrow."
+              : "The node is busy. Try again in a few seconds.";
       case "unavailable", "store_timeout" -> "The node has a problem right now. Try again later.";
       default -> message(refusal);
     };

@@ -60,6 +60,25 @@ class PrivateChatWindowTest {
   }
 
   @Test
+  void a_group_for_everyone_is_joined_at_the_start_and_as_soon_as_an_admin_names_it()
+      throws Exception {
+    try (Club club = new Club(directory)) {
+      ChatClient ada = club.person("Ada", Role.ADMIN);
+      TestWindow window = new TestWindow(club.person("Mara", Role.MEMBER), directory);
+      try {
+        window.sees("General");
+        await(ada.network().createListed(ChatKind.CHANNEL, "Regatta", false, true));
+        window.sees("Regatta");
+        window.type("/to # Regatta\r");
+        window.sees("2 members, 1 admin");
+        window.sees("You joined.");
+      } finally {
+        window.close();
+      }
+    }
+  }
+
+  @Test
   void a_dialog_goes_on_with_a_new_key_when_the_user_accepts_it() throws Exception {
     try (Club club = new Club(directory)) {
       ChatClient ben = club.person("Ben", Role.MEMBER);

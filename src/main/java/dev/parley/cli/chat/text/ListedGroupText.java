@@ -1,0 +1,58 @@
+package dev.parley.cli.chat.text;
+
+import dev.parley.base.Malformed;
+import dev.parley.cli.link.LinkFormat;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.network.ListedGroup;
+import dev.parley.protocol.ChatKind;
+import java.util.Comparator;
+import java.util.List;
+
+/** Shows listed groups, and finds the one that the user means. */
+public final class ListedGroupText {
+
+  public static final String NONE = "There are no listed groups.";
+
+  private ListedGroupText() {}
+
+  /** Whether the user has typed a link, perhaps a damaged one, and not a title or an id. */
+  public static boolean isLink(String typed) {
+    return typed.contains("#join=") || typed.contains("://");
+  }
+
+  /** Anybody can choose any title, so it must be unique, and a title never stands for an id. */
+  public static ListedGroup find(List<ListedGroup> all, String typed) {
+    boolean isId = typed.matches("\\p{XDigit}{64}");
+    List<ListedGroup> found =
+        all.stream()
+            .filter(one -> typed.equalsIgnoreCase(isId ? one.chat().toHex() : one.title()))
+            .toList();
+    if (found.isEmpty()) {
+      throw new Malformed("there is no listed group " + Printable.quoted(typed));
+    } else if (found.size() > 1) {
+      throw new Malformed(found.size() + " groups have this title: give the id of one of them");
+    }
+    return found.get(0);
+  }
+
+  public static List<ListedGroup> byTitle(List<ListedGroup> all) {
+    return all.stream()
+        .sorted(Comparator.comparing(ListedGroup::title, String.CASE_INSENSITIVE_ORDER))
+        .toList();
+  }
+
+  public static String line(ListedGroup group) {
+    return "%s  %-6s  %s, %s%s%s"
+        .formatted(
+            group.chat(),
+            group.state(),
+            Printable.quoted(group.title()),
+            group.members() == 1 ? "1 member" : group.members() + " members",
+            group.kind() == ChatKind.CHANNEL ? ", announcements" : "",
+            group.forEveryone() ? ", for everyone" : "");
+  }
+
+  public static String joined(ListedGroup group) {
+    return "You joined " + LinkFormat.name(group.kind(), group.title()) + '.';
+  }
+}

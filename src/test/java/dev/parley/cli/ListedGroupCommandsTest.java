@@ -1,0 +1,252 @@
+package dev.parley.cli;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell.Result;
+import dev.parley.client.network.Club;
+import dev.parley.node.TestNetwork;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Listed groups and links with approval, in the terminal. */
+class ListedGroupCommandsTest {
+
+  private static final String PASSPHRASE = "correct horse";
+
+  @TempDir private Path directory;
+  private Club club;
+
+  @BeforeEach
+  void start() {
+    club = new Club(directory.resolve("nodes"));
+    newKey("ada");
+    run("ada", "chat join --name Ada " + asRoot("network invite --admin").out().strip());
+    await()
+        .until(() -> json(run("ada", "network status --json")).getString("role").equals("admin"));
+  }
+
+  @AfterEach
+  void stop() {
+    club.close();
+  }
+
+  private String newKey(String user) {
+    return KeyFiles.create(directory.resolve(user).toString(), PASSPHRASE);
+  }
+
+  private Result arrives(String user) {
+    newKey(user);
+    return run(user, "chat join --name " + user + " " + run("ada", "network invite").out().strip());
+  }
+
+  private Result attempt(String input, String line, String option, Path file) {
+    String url = TestNetwork.url(club.network.first()).toString();
+    Stream<String> words =
+        Stream.concat(
+            Stream.of(line.split(" ")), Stream.of(option, file.toString(), "--node", url));
+    return new Shell()
+        .environment("PARLEY_PASSPHRASE", PASSPHRASE)
+        .input(input)
+        .run(words.toArray(String[]::new));
+  }
+
+  private Result attempt(String user, String line) {
+    return attempt("", line, "--key", directory.resolve(user));
+  }
+
+  private Result run(String user, String line) {
+    return ok(attempt(user, line));
+  }
+
+  private Result asRoot(String line) {
+    return ok(attempt("", line, "--data", club.network.data("first")));
+  }
+
+  private static Result ok(Result result) {
+    assertThat(result.code()).as(result.err()).isZero();
+    return result;
+  }
+
+  private static JsonObject json(Result result) {
+    return new JsonObject(result.out());
+  }
+
+  private JsonObject listed(String user, String title) {
+    return run(user, "chat groups --json").lines().stream()
+        .map(JsonObject::new)
+        .filter(one -> one.getString("title").equals(title))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Test
+  void a_newcomer_arrives_in_general_and_reads_its_history() {
+    String general = listed("ada", "General").getString("chat_id");
+    run("ada", "chat send --committed " + general + " welcome");
+
+    assertThat(arrives("mara").err()).contains("You joined the group \"General\".");
+
+    assertThat(run("mara", "chat inbox").out()).contains("General").doesNotContain("requests");
+    await()
+        .untilAsserted(
+            () -> {
+              run("ada", "chat read " + general);
+              assertThat(run("mara", "chat read " + general).out()).contains("welcome");
+            });
+    assertThat(run("mara", "chat group members " + general).lines())
+        .hasSize(2)
+        .noneMatch(line -> line.contains(" by "));
+  }
+
+  @Test
+  void groups_are_created_listed_and_joined_by_a_unique_title_or_an_id() {
+    arrives("mara");
+    assertThat(attempt("mara", "chat group create Mine --listed --everyone").err())
+        .contains("only an admin");
+    String juniors = run("ada", "chat group create Juniors --listed --history").out().strip();
+    JsonObject news =
+        json(run("ada", "chat group create News --listed --everyone --announcements --json"));
+
+    assertThat(news.getString("kind")).isEqualTo("channel");
+    assertThat(run("mara", "chat groups").lines())
+        .map(line -> line.substring(66))
+        .containsExactly(
+            "member  \"General\", 2 members, for everyone",
+            "open    \"Juniors\", 1 member",
+            "due     \"News\", 1 member, announcements, for everyone");
+    assertThat(run("mara", "chat inbox").err())
+        .contains("You joined the announcement group \"News\".");
+    assertThat(run("mara", "chat join juniors").lines())
+        .containsExactly("You joined the group \"Juniors\".");
+    assertThat(json(run("mara", "chat group history --json " + juniors)).getBoolean("history"))
+        .isTrue();
+
+    String twin = run("mara", "chat group create Juniors --listed").out().strip();
+    assertThat(attempt("ada", "chat join Juniors").err()).contains("2 groups have this title");
+    assertThat(attempt("ada", "chat join Seniors").err()).contains("no listed group");
+    assertThat(json(run("ada", "chat join --json " + twin)).getString("state")).isEqualTo("member");
+    for (String wrong :
+        List.of(
+            "chat group create X --everyone",
+            "chat group create X --channel",
+            "chat join Juniors --look",
+            "network invite --approval --uses 2",
+            "network approve --all Mara")) {
+      assertThat(attempt("ada", wrong).code()).as(wrong).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void the_interactive_chat_lists_and_joins_groups() {
+    arrives("mara");
+    run("ada", "chat group create Juniors --listed");
+    run("ada", "chat group create News --listed --everyone");
+
+    Result session =
+        ok(
+            attempt(
+                "/groups\n/join Juniors\nhello\n",
+                "chat --plain",
+                "--key",
+                directory.resolve("mara")));
+
+    assertThat(session.out())
+        .contains("member  \"News\"", "open    \"Juniors\"", "Writing to Juniors");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        run("ada", "chat read " + listed("ada", "Juniors").getString("chat_id"))
+                            .out())
+                    .contains("hello"));
+  }
+
+  @Test
+  void after_a_replace_the_only_admin_manages_the_same_groups() {
+    arrives("mara");
+    String juniors = run("ada", "chat group create Juniors --listed").out().strip();
+    String general = listed("ada", "General").getString("chat_id");
+
+    String link = asRoot("network replace --yes Ada").out().strip();
+    String next = newKey("new");
+    assertThat(run("new", "chat join " + link).err()).contains("General", "Juniors");
+
+    for (String group : List.of(juniors, general)) {
+      await().until(() -> attempt("new", "chat group title " + group + " Ours").code() == 0);
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(run("new", "chat group members " + group).lines())
+                      .filteredOn(line -> line.contains("admin"))
+                      .singleElement()
+                      .asString()
+                      .startsWith(next));
+    }
+  }
+
+  @Test
+  void a_lock_out_brings_the_new_key_back_into_listed_groups() {
+    arrives("mara");
+    run("mara", "chat group create Juniors --listed");
+
+    Result lost = run("mara", "chat lost --yes --light");
+
+    assertThat(lost.err())
+        .contains("You joined the group \"Juniors\".")
+        .doesNotContain("group replace", "group renew");
+    assertThat(listed("mara", "General").getString("state")).isEqualTo("member");
+  }
+
+  @Test
+  void a_removal_from_the_network_bans_from_no_listed_group() {
+    arrives("mara");
+    run("ada", "chat group create Juniors --listed");
+    run("mara", "chat join Juniors");
+
+    List<String> removed = run("ada", "network remove mara").lines();
+
+    assertThat(removed).noneMatch(line -> line.contains("from the"));
+    await().until(() -> listed("ada", "Juniors").getInteger("members") == 1);
+    run("ada", "network add " + removed.get(0).replace("removed ", ""));
+    assertThat(run("mara", "chat inbox").err()).contains("You joined the group \"Juniors\".");
+  }
+
+  @Test
+  void newcomers_by_the_poster_wait_until_an_admin_approves_or_declines() {
+    String poster = asRoot("network invite --approval").out().strip();
+    String mara = newKey("mara");
+    String eve = newKey("eve");
+    String finn = newKey("finn");
+
+    Result asked = run("mara", "chat join --name Mara " + poster);
+    run("eve", "chat join --name Eve " + poster);
+
+    assertThat(asked.out()).startsWith("You asked to join");
+    assertThat(asked.err()).contains("An admin must approve");
+    assertThat(attempt("mara", "chat inbox").err()).contains("an admin must still approve");
+    assertThat(attempt("mara", "chat --plain").out())
+        .contains("an admin must still approve")
+        .doesNotContain("not in this private network");
+    assertThat(run("ada", "network approve").lines())
+        .containsExactlyInAnyOrder(mara + "  \"Mara\"", eve + "  \"Eve\"");
+    assertThat(run("ada", "network status").out()).contains("waiting         2");
+    assertThat(run("ada", "network links").out()).contains("with approval", poster);
+    assertThat(run("ada", "network members").out()).doesNotContain(mara);
+
+    assertThat(run("ada", "network remove Eve").lines()).containsExactly("removed " + eve);
+    assertThat(run("ada", "network approve Mara").lines()).containsExactly("approved " + mara);
+
+    assertThat(run("mara", "chat inbox").out()).contains("General");
+    assertThat(run("mara", "network invite --approval").lines()).containsExactly(poster);
+    assertThat(json(run("finn", "chat join --json " + poster)).getBoolean("waiting")).isTrue();
+    assertThat(json(asRoot("network approve --all --json")).getString("approved")).isEqualTo(finn);
+    assertThat(run("ada", "network approve").err()).contains("Nobody waits");
+  }
+}
