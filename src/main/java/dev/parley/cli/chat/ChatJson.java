@@ -12,7 +12,7 @@ import dev.parley.client.chat.Quote;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
-import dev.parley.client.network.ListedGroup;
+import dev.parley.client.network.GroupListing;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonArray;
@@ -192,7 +192,7 @@ final class ChatJson {
     return json;
   }
 
-  static JsonObject listed(ListedGroup group) {
+  static JsonObject listed(GroupListing group) {
     return new JsonObject()
         .put("chat_id", group.chat().toHex())
         .put("kind", group.kind().toString())

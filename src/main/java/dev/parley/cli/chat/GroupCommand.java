@@ -13,7 +13,7 @@ import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.client.chat.KeyChangeClient;
-import dev.parley.client.network.ListedGroup;
+import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -83,7 +83,7 @@ final class GroupCommand extends Command {
       try (BlockingClient link = chat.open()) {
         ChatKind kind = announcements.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
         if (listed.get()) {
-          ListedGroup made =
+          GroupListing made =
               link.await(
                   link.chat()
                       .network()

@@ -3,7 +3,7 @@ package dev.parley.cli.chat;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
-import dev.parley.client.network.ListedGroup;
+import dev.parley.client.network.GroupListing;
 import java.util.List;
 
 /** {@code parley chat groups}: lists the listed groups. */
@@ -21,7 +21,7 @@ final class GroupsCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      List<ListedGroup> all = link.await(link.chat().network().listedGroups());
+      List<GroupListing> all = link.await(link.chat().network().listedGroups());
       ListedGroupText.byTitle(all)
           .forEach(group -> chat.print(ChatJson.listed(group), ListedGroupText.line(group)));
       if (all.isEmpty() && !chat.json()) {

@@ -14,11 +14,11 @@ import dev.parley.client.chat.Account;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
-import dev.parley.client.network.ListedGroup;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.FailureText;
@@ -71,9 +71,9 @@ final class JoinCommand extends Command implements Runnable {
   private void joinListed(String typed) {
     try (BlockingClient node = chat.open()) {
       NetworkClient network = node.chat().network();
-      ListedGroup group = ListedGroupText.find(node.await(network.listedGroups()), typed);
+      GroupListing group = ListedGroupText.find(node.await(network.listedGroups()), typed);
       node.await(network.joinListed(group.chat()));
-      ListedGroup joined =
+      GroupListing joined =
           ListedGroupText.find(node.await(network.listedGroups()), group.chat().toHex());
       chat.print(ChatJson.listed(joined), ListedGroupText.joined(joined));
     }

@@ -163,7 +163,7 @@ final class Lists {
   }
 
   /** None at a node that is not private. */
-  List<ListedGroup> listedGroups() {
+  List<GroupListing> listedGroups() {
     try {
       return all(
           after -> get("/network/groups" + SignedRequests.page(PAGE, after), Lists::listedGroups),
@@ -176,14 +176,14 @@ final class Lists {
     }
   }
 
-  private static Page<ListedGroup> listedGroups(JsonObject json) {
+  private static Page<GroupListing> listedGroups(JsonObject json) {
     return new Page<>(
         AnswerReader.objects(json, "groups").stream().map(NetworkAnswers::listedGroup).toList(),
         json.getString("next"));
   }
 
   Set<Hash> listedIds() {
-    return listedGroups().stream().map(ListedGroup::chat).collect(Collectors.toSet());
+    return listedGroups().stream().map(GroupListing::chat).collect(Collectors.toSet());
   }
 
   /** The user's groups and channels. */

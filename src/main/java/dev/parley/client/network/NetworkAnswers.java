@@ -129,15 +129,15 @@ final class NetworkAnswers {
         nodes(json));
   }
 
-  static ListedGroup listedGroup(JsonObject json) {
-    return new ListedGroup(
+  static GroupListing listedGroup(JsonObject json) {
+    return new GroupListing(
         hash(json, "chat_id"),
         RecordJson.kind(json),
         json.getString("title", ""),
         RecordJson.number(json, "members").intValue(),
         RecordJson.number(json, "admins").intValue(),
         json.getBoolean("everyone", false),
-        RecordJson.constant(ListedGroup.State.class, text(json, "state"), "state"));
+        RecordJson.constant(GroupListing.State.class, text(json, "state"), "state"));
   }
 
   /** The ids are computed here, so a node can name only groups that this key has created. */

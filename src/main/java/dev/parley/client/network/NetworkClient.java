@@ -44,13 +44,13 @@ public final class NetworkClient {
   private final ParleyClient client;
   private final Procedures procedures;
   private final Lists lists;
-  private final ListedGroups listed;
+  private final ListedGroupCalls listed;
 
   private NetworkClient(ParleyClient client) {
     this.client = client;
     this.procedures = client.procedures();
     this.lists = new Lists(client);
-    this.listed = new ListedGroups(client, lists);
+    this.listed = new ListedGroupCalls(client, lists);
   }
 
   /** Uses the client's key and nodes. */
@@ -180,7 +180,7 @@ public final class NetworkClient {
   }
 
   /** The groups that everybody in the network may join, ordered by id. */
-  public Future<List<ListedGroup>> listedGroups() {
+  public Future<List<GroupListing>> listedGroups() {
     return procedures.call(lists::listedGroups);
   }
 
@@ -191,7 +191,7 @@ public final class NetworkClient {
    * @param history whether new members see earlier messages
    * @param forEveryone see {@link #setForEveryone}. If that is not allowed, no group is created
    */
-  public Future<ListedGroup> createListed(
+  public Future<GroupListing> createListed(
       ChatKind kind, String title, boolean history, boolean forEveryone) {
     return procedures.call(() -> listed.create(kind, title, history, forEveryone));
   }
@@ -214,7 +214,7 @@ public final class NetworkClient {
    * Joins the listed groups that the user belongs in, and returns them: those for everyone, and
    * those that an earlier key was in. The client never calls it by itself.
    */
-  public Future<List<ListedGroup>> joinDue() {
+  public Future<List<GroupListing>> joinDue() {
     return procedures.call(listed::joinDue);
   }
 

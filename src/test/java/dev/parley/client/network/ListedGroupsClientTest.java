@@ -14,7 +14,7 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.LockedOut;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.network.ListedGroup.State;
+import dev.parley.client.network.GroupListing.State;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.ListedGroupOps;
@@ -27,9 +27,11 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Terms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +130,7 @@ class ListedGroupsClientTest {
     assertThat(state(mara, general)).isEqualTo(State.DUE);
 
     assertThat(await(mara.network().joinDue()))
-        .extracting(ListedGroup::title)
+        .extracting(GroupListing::title)
         .containsExactly("General");
 
     assertThat(await(mara.conversations(InboxFilter.ACCEPTED, 9, null)).page().conversations())
@@ -217,6 +219,21 @@ class ListedGroupsClientTest {
   }
 
   @Test
+  void a_group_that_a_stranger_calls_listed_is_a_message_request() {
+    ListedGroupOps signer = new ListedGroupOps(club.network.first().peerId());
+    long nowMs = club.clock.millis();
+    ListedGroupOps.Draft draft =
+        new ListedGroupOps.Draft(ChatKind.GROUP, Bytes.of(new byte[16]), "Prizes", Terms.NONE);
+    List<MemberOp> ops = signer.create(SigningKey.random(), draft, ben.address(), nowMs);
+    Hash fake = ops.get(0).chat();
+
+    ops.forEach(op -> replicate(op.stamped(Hlc.of(nowMs, 0))));
+
+    assertThat(members(ben, fake)).containsOnlyKeys(ben.address());
+    assertThat(await(ben.fromFellowMembers(List.of(new Recipient.Group(fake))))).isEmpty();
+  }
+
+  @Test
   void who_was_removed_is_told_so_and_who_has_left_is_not_brought_back() {
     Hash juniors = create(ada, "Juniors");
     await(ben.network().joinListed(juniors));
@@ -248,7 +265,7 @@ class ListedGroupsClientTest {
     }
     assertThat(failure(ada.network().createListed(ChatKind.GROUP, "More", false, true)))
         .hasMessageContaining("at most 16");
-    assertThat(await(ben.network().listedGroups())).hasSize(16).allMatch(ListedGroup::forEveryone);
+    assertThat(await(ben.network().listedGroups())).hasSize(16).allMatch(GroupListing::forEveryone);
 
     await(ada.network().setForEveryone(general, false));
 
@@ -271,7 +288,7 @@ class ListedGroupsClientTest {
     NewKey change = await(ada.encrypted().readKeyChanges()).newKey(ben.address()).orElseThrow();
     assertThat(await(ada.keyChanges().groupsToUpdate(change))).isEmpty();
     assertThat(await(club.chat(key, storage).network().joinDue()))
-        .extracting(ListedGroup::chat)
+        .extracting(GroupListing::chat)
         .containsExactlyInAnyOrder(general, juniors);
     await()
         .untilAsserted(

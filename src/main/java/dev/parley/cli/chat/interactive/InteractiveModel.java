@@ -21,7 +21,7 @@ import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.KeyStatus;
-import dev.parley.client.network.ListedGroup;
+import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -225,7 +225,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   }
 
   /** Lists a group that the user has just joined. */
-  Chat joined(ListedGroup group) {
+  Chat joined(GroupListing group) {
     Chat chat = core.joined(new Recipient.Group(group.chat()));
     core.loadGroup(chat);
     return chat;

@@ -3,7 +3,7 @@ package dev.parley.cli.chat.text;
 import dev.parley.base.Malformed;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.shell.Printable;
-import dev.parley.client.network.ListedGroup;
+import dev.parley.client.network.GroupListing;
 import dev.parley.protocol.ChatKind;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +21,9 @@ public final class ListedGroupText {
   }
 
   /** Anybody can choose any title, so it must be unique, and a title never stands for an id. */
-  public static ListedGroup find(List<ListedGroup> all, String typed) {
+  public static GroupListing find(List<GroupListing> all, String typed) {
     boolean isId = typed.matches("\\p{XDigit}{64}");
-    List<ListedGroup> found =
+    List<GroupListing> found =
         all.stream()
             .filter(one -> typed.equalsIgnoreCase(isId ? one.chat().toHex() : one.title()))
             .toList();
@@ -35,13 +35,13 @@ public final class ListedGroupText {
     return found.get(0);
   }
 
-  public static List<ListedGroup> byTitle(List<ListedGroup> all) {
+  public static List<GroupListing> byTitle(List<GroupListing> all) {
     return all.stream()
-        .sorted(Comparator.comparing(ListedGroup::title, String.CASE_INSENSITIVE_ORDER))
+        .sorted(Comparator.comparing(GroupListing::title, String.CASE_INSENSITIVE_ORDER))
         .toList();
   }
 
-  public static String line(ListedGroup group) {
+  public static String line(GroupListing group) {
     return "%s  %-6s  %s, %s%s%s"
         .formatted(
             group.chat(),
@@ -52,7 +52,7 @@ public final class ListedGroupText {
             group.forEveryone() ? ", for everyone" : "");
   }
 
-  public static String joined(ListedGroup group) {
+  public static String joined(GroupListing group) {
     return "You joined " + LinkFormat.name(group.kind(), group.title()) + '.';
   }
 }

@@ -3,6 +3,8 @@ package dev.parley.cli.chat.screen;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.Author;
+import dev.parley.client.Change;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.Names;
@@ -11,15 +13,22 @@ import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Submission;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SigningString;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +81,46 @@ class PrivateChatWindowTest {
         window.type("/to # Regatta\r");
         window.sees("2 members, 1 admin");
         window.sees("You joined.");
+      } finally {
+        window.close();
+      }
+    }
+  }
+
+  @Test
+  void somebody_whom_the_node_has_removed_from_a_listed_group_joins_it_again() throws Exception {
+    try (Club club = new Club(directory)) {
+      ChatClient mara = club.person("Mara", Role.MEMBER);
+      Hash general = await(mara.network().joinDue()).get(0).chat();
+      SigningKey node =
+          SigningKey.of(HostKeyFile.load(club.network.data("first").resolve("node.key")).secret());
+      List<Hash> past = await(mara.groups().ops(general)).stream().map(MemberOp::key).toList();
+      TestWindow window = new TestWindow(mara, directory);
+      try {
+        window.sees("General");
+        window.type("/groups\r");
+        window.sees("1 member");
+        long nowMs = club.clock.millis();
+        Change removal = Change.remove(mara.address(), Role.MEMBER);
+        MemberOp op =
+            new Author(node, SigningString.PLAIN, club.network.first().peerId())
+                .record(nowMs, signed -> removal.toOp(general, ChatKind.GROUP, past, signed));
+
+        club.network.ask(
+            club.network.first().addresses().writer(),
+            new Submission(
+                List.of(op.stamped(Hlc.of(nowMs, 0))), Submission.Source.REPLICA, false));
+
+        await()
+            .ignoreExceptions()
+            .untilAsserted(
+                () ->
+                    assertThat(
+                            await(mara.encrypted().readGroup(general))
+                                .membership(mara.address())
+                                .grants())
+                        .map(Grant::isOpen)
+                        .containsExactly(false, true));
       } finally {
         window.close();
       }

@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param members with the admins
  * @param forEveryone whether all people join it on arrival
  */
-public record ListedGroup(
+public record GroupListing(
     Hash chat,
     ChatKind kind,
     String title,

@@ -21,19 +21,19 @@ import java.util.Base64;
 import java.util.List;
 
 /** Creates and joins listed groups. The node signs these ops. The methods block. */
-final class ListedGroups {
+final class ListedGroupCalls {
 
   private static final int MAX_FOR_EVERYONE = 16;
 
   private final ParleyClient client;
   private final Lists lists;
 
-  ListedGroups(ParleyClient client, Lists lists) {
+  ListedGroupCalls(ParleyClient client, Lists lists) {
     this.client = client;
     this.lists = lists;
   }
 
-  ListedGroup create(ChatKind kind, String title, boolean history, boolean forEveryone) {
+  GroupListing create(ChatKind kind, String title, boolean history, boolean forEveryone) {
     Network network = lists.requireNetwork();
     if (forEveryone) {
       requireAdmin(network);
@@ -48,13 +48,13 @@ final class ListedGroups {
           "terms",
           Base64.getEncoder().encodeToString(Terms.NONE.with(Term.HISTORY, 1).bytes().view()));
     }
-    ListedGroup made =
+    GroupListing made =
         await(client.requests().query("/network/groups", body, NetworkAnswers::listedGroup));
     Joining.accept(client, made.chat(), 0);
     if (forEveryone) {
       setForEveryone(made.chat(), true);
     }
-    return new ListedGroup(
+    return new GroupListing(
         made.chat(), kind, title, made.members(), made.admins(), forEveryone, made.state());
   }
 
@@ -79,10 +79,10 @@ final class ListedGroups {
   }
 
   /** A group that refuses the user stays due, and keeps the user out of no other. */
-  List<ListedGroup> joinDue() {
-    List<ListedGroup> joined = new ArrayList<>();
-    for (ListedGroup group : lists.listedGroups()) {
-      if (group.state() == ListedGroup.State.DUE && tryToJoin(group.chat())) {
+  List<GroupListing> joinDue() {
+    List<GroupListing> joined = new ArrayList<>();
+    for (GroupListing group : lists.listedGroups()) {
+      if (group.state() == GroupListing.State.DUE && tryToJoin(group.chat())) {
         joined.add(group);
       }
     }
@@ -106,7 +106,7 @@ final class ListedGroups {
   Receipt setForEveryone(Hash group, boolean isOn) {
     Network network = lists.requireNetwork();
     requireAdmin(network);
-    List<ListedGroup> all = lists.listedGroups();
+    List<GroupListing> all = lists.listedGroups();
     if (all.stream().noneMatch(one -> one.chat().equals(group))) {
       throw new Malformed("there is no such listed group");
     }
@@ -123,8 +123,8 @@ final class ListedGroups {
             .send(network.id(), Change.configure(Terms.NONE.with(Term.EVERYONE, ids))));
   }
 
-  private static List<Hash> forEveryone(List<ListedGroup> all) {
-    return all.stream().filter(ListedGroup::forEveryone).map(ListedGroup::chat).toList();
+  private static List<Hash> forEveryone(List<GroupListing> all) {
+    return all.stream().filter(GroupListing::forEveryone).map(GroupListing::chat).toList();
   }
 
   private static void requireAdmin(Network network) {
