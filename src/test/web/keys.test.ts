@@ -1,18 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { secp256k1 } from '@noble/curves/secp256k1.js';
-import { keccak_256 } from '@noble/hashes/sha3.js';
 import { signal } from '@preact/signals';
-import { concat, hex, unhex, utf8 } from 'engine/base/bytes';
+import { hex, unhex } from 'engine/base/bytes';
 import { readCopy } from 'engine/features/keys/copy';
 import { codeLink, parseCode, showCode } from 'engine/features/keys/device-code';
 import { newPassphrase } from 'engine/features/keys/words';
-import { addressOf, newPrivateKey } from 'engine/protocol/signing';
 import { type Parley, Refusal } from 'model';
 import { random } from './environment';
 import { keyFile } from './key-file';
 import { startProxy } from './proxy';
-import { browser, closeAll, connected, dialog, localNode, person, restored, texts } from './people';
+import { browser, closeAll, connected, dialog, localNode, person, texts } from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -121,7 +118,7 @@ describe('somebody with a second device', () => {
     assert.deepEqual(second.problems.value, []);
   });
 
-  test('is reminded of the words only on the device that made them, since no other gets them', async () => {
+  test('is reminded of the words on the device that made them and on a linked one', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const file = await ben.account.saveCopy('six words');
     const words = await ben.account.words();
@@ -147,11 +144,10 @@ describe('somebody with a second device', () => {
     await says(ada, ben, 'hello');
     await says(ben, ada, 'an answer');
 
-    assert.deepEqual(
-      devices.map(device => device.me.value!.copyDue),
-      [undefined, undefined, undefined],
-    );
-    for (const device of devices) assert.equal((await device.account.words()).first, undefined);
+    for (const device of [fromFile, fromWords])
+      assert.deepEqual([device.me.value!.copyDue, (await device.account.words()).first], [undefined, undefined]);
+    assert.deepEqual(await linked.account.words(), words);
+    await until(() => linked.me.value!.copyDue, 'the reminder on the linked device');
     await until(() => ben.me.value!.copyDue, 'the reminder, in spite of the backup');
     await fromFile.account.resetEncryptionKey();
     assert.equal(fromFile.me.value!.copyDue, 'answered');
@@ -256,41 +252,5 @@ describe('somebody with a second device', () => {
     link.setConnected(true);
     await until(() => !offer.problem.value, 'that the node is back');
     assert.deepEqual(offer.state.value, { step: 'waiting' });
-  });
-});
-
-describe('a wallet', () => {
-  /** Offers a wallet to the page (EIP-1193) that signs as EIP-191 says. */
-  function install(key: Uint8Array, account = addressOf(key)): void {
-    const request = async ({ method, params }: { method: string; params: [string] }) => {
-      if (method === 'eth_requestAccounts') return [account];
-      const text = unhex(params[0]);
-      const digest = keccak_256(concat(utf8(`\x19Ethereum Signed Message:\n${text.length}`), text));
-      const signature = secp256k1.sign(digest, key, { prehash: false, format: 'recovered' });
-      return `0x${hex(signature.slice(1))}${(27 + signature[0]!).toString(16)}`;
-    };
-    Object.assign(globalThis, { ethereum: { request } });
-  }
-  after(() => Reflect.deleteProperty(globalThis, 'ethereum'));
-
-  test('opens the same user, and the encrypted messages, on another device', async () => {
-    install(newPrivateKey(random));
-    const [first, second, ben] = [await browser(), await browser(), await person('Ben')];
-    await first.account.startWithWallet('Ada');
-    await connected(first);
-    await (await dialog(ben, first)).send({ text: 'for Ada' });
-    await until(() => first.requests.value[0]?.last, 'the message');
-
-    await second.account.startWithWallet('');
-
-    const chat = await dialog(second, ben);
-    await until(() => texts(chat).includes('for Ada'), 'the message on the second device');
-    assert.ok(chat.messages.value[0]!.encrypted);
-    assert.deepEqual(texts(await dialog(await restored(first), ben)), ['for Ada']);
-  });
-
-  test('is refused if it signs with the key of another account', async () => {
-    install(newPrivateKey(random), addressOf(newPrivateKey(random)));
-    await assert.rejects((await browser()).account.startWithWallet('Ada'), refuses('wallet_refused'));
   });
 });

@@ -224,6 +224,17 @@ test('somebody who was removed and purged while away is not called a member, and
   assert.deepEqual(await pia.account.words(), words);
 });
 
+test('a name has no number once its twin is out of the network, and the twin keeps one', async () => {
+  const [first, second] = [addressOf(await colleague('Dora Lind')), addressOf(await colleague('Dora Lind'))];
+  const hasNumber = async (address: string) => (await ada.people.lookUp(address)).tag !== undefined;
+  await until(async () => (await hasNumber(first)) && hasNumber(second), 'both numbers');
+
+  await admin.remove(first);
+
+  await until(async () => !(await hasNumber(second)), 'the plain name');
+  assert.ok(await hasNumber(first));
+});
+
 test('a removed person leaves the admin’s groups, and is marked in other chats until she is back', async () => {
   const [ole, sue] = [await colleague('Ole'), await colleague('Sue')];
   const her = addressOf(sue);

@@ -35,6 +35,8 @@ export interface Parley {
   readonly network: ReadonlySignal<Network | undefined>;
   /** Without archived ones. Pinned ones come first, in the order of pinning; then the latest activity. */
   readonly conversations: ReadonlySignal<readonly Conversation[]>;
+  /** True after signing in, until the server's list of chats has arrived. An empty list means nothing then. */
+  readonly isLoadingChats: ReadonlySignal<boolean>;
   /** Latest activity first. */
   readonly archived: ReadonlySignal<readonly Conversation[]>;
   /** Conversations that strangers began and the user has neither accepted nor blocked. They cause no notifications. */
@@ -138,8 +140,7 @@ export type Problem =
         | 'not_admin'
         | 'group_changed'
         | 'group_busy'
-        | 'group_frozen'
-        | 'wallet_refused';
+        | 'group_frozen';
     }
   /** The browser has no room for more. The engine goes on by itself when it has. */
   | { readonly code: 'storage_full' }
@@ -181,6 +182,8 @@ export type Problem =
   | { readonly code: 'word_differs'; readonly position: number }
   | { readonly code: 'word_count'; readonly count: number }
   | { readonly code: 'words_checksum' | 'words_no_account' | 'words_replaced' }
+  /** `passkey_wrong`: it does not give the words of the account that is open. */
+  | { readonly code: 'passkey_no_account' | 'passkey_replaced' | 'passkey_wrong' }
   | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'storage_failed' }
   /**
    * Linking a device failed. `code_used_twice`: a second request or another message came. `code_declined`: the old
@@ -232,10 +235,10 @@ export interface Me {
   readonly address: Address;
   readonly name: string;
   readonly picture?: PictureUrl;
-  /** Where the keys come from. A wallet signs once, and the keys are derived from that signature. */
-  readonly key: 'browser' | 'wallet';
+  /** Set if a passkey gives the recovery words. */
+  readonly passkey?: OwnPasskey;
   readonly locked: boolean;
-  /** False while this device has recovery words that the user has not written down. No other device has them. */
+  /** False while the user should write down recovery words: those that this device has, and an admin's in any case. */
   readonly saved: boolean;
   /** Why the user should write them down now: others have answered, or the browser may delete its data. */
   readonly copyDue?: 'answered' | 'may_forget';
@@ -245,6 +248,22 @@ export interface Me {
   readonly push?: string | undefined;
   /** The user's invitation: a link, or only the address if the link would point to localhost. */
   readonly invitation: string;
+}
+
+export interface OwnPasskey {
+  /** The credential id, in base64. */
+  readonly id: string;
+  /** Whether the user has typed its words back on this device. */
+  readonly areWordsSaved: boolean;
+}
+
+/** A passkey, after the user has unlocked it. */
+export interface UnlockedPasskey {
+  readonly id: string;
+  /** The result of its PRF. */
+  readonly secret: Uint8Array;
+  /** Whether it outlives this device, as in the keychain of Apple or Google. */
+  readonly isBackedUp: boolean;
 }
 
 export interface Connection {
@@ -842,7 +861,7 @@ export interface Settings {
   readonly fileBudget: number;
 }
 
-/** The recovery words that this device has made, and the user has not written down yet. Twelve each, with spaces. */
+/** The recovery words that this device has, and the user has not written down yet. Twelve each, with spaces. */
 export interface UnsavedWords {
   readonly first?: string | undefined;
   /** After a reset of the encryption key, or for a signing key that has no words. */
@@ -851,10 +870,17 @@ export interface UnsavedWords {
 
 /** Creates, imports, exports and locks the user's keys. */
 export interface Account {
-  /** Creates a new user with a new key. */
+  /**
+   * Chooses the keys and the picture of the account that `start` or `Joining.join` will create. Without a passkey the
+   * keys are random. Keys that were chosen before stay: the server may know them already.
+   */
+  prepare(passkey: UnlockedPasskey | undefined, picture?: Uint8Array): Promise<void>;
+  /** Whether keys were chosen, also before a reload. */
+  isPrepared(): Promise<boolean>;
+  /** Creates a new user. */
   start(name: string): Promise<void>;
-  readonly hasWallet: boolean;
-  startWithWallet(name: string): Promise<void>;
+  /** Signs in. Rejects with `passkey_no_account` if the node does not know its user. */
+  startWithPasskey(passkey: UnlockedPasskey): Promise<void>;
   rename(name: string): Promise<void>;
   /** Sets or removes the picture. It must pass `profilePictureIn`. */
   setPicture(picture: Uint8Array | undefined): Promise<void>;
@@ -867,6 +893,8 @@ export interface Account {
   proposePassphrase(): Promise<string>;
 
   words(): Promise<UnsavedWords>;
+  /** Rejects with `passkey_wrong` unless they are the user's. */
+  wordsOfPasskey(passkey: UnlockedPasskey): Promise<string>;
   /** Checks that these are the user's first or second words. Then this device forgets them. */
   confirmWords(words: string): Promise<void>;
   /** Rejects with `words_no_account` if the node does not know their user, unless `anyway` is set. */

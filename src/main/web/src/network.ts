@@ -28,6 +28,8 @@ export interface LinkPreview {
   readonly leadsTo: 'person' | 'group' | 'channel' | 'network' | 'node';
   /** Of the group or channel, or else of the network. */
   readonly title: string;
+  /** The name of the private network that a group or channel is in. */
+  readonly network?: string;
   /** 0 for the link of a network's first admin. */
   readonly members: number;
   readonly chat?: ChatId;
@@ -47,7 +49,7 @@ export interface JoinRequest {
 }
 
 export interface Joining {
-  /** The code of the link that the page was opened with. It survives a reload, until `join` or `dismiss`. */
+  /** The code of the link that the page was opened with. It stays until `join` or `dismiss`. */
   readonly pending: ReadonlySignal<string | undefined>;
   /** Set from a newcomer's join by a link with approval until `ListedGroups.arrive`. It survives a reload. */
   readonly request: ReadonlySignal<JoinRequest | undefined>;

@@ -50,6 +50,7 @@ const scope = globalThis as unknown as Scope;
 const BASE = new URL('.', scope.registration.scope);
 const CACHE = filesCache(BASE);
 const PAGE = BASE.href;
+const MANIFEST = `${PAGE}client/manifest.webmanifest`;
 const HASHES = new Map(Object.entries(FILES).map(([path, hash]) => [PAGE + path, hash]));
 /** No hash covers the headers, so the cache gives back only these. Another one could redirect the page. */
 const HEADERS = /^(content-type|content-security-policy|permissions-policy|referrer-policy|x-content-type-options)$/;
@@ -119,6 +120,12 @@ async function page(): Promise<Response> {
 
 const file = async (url: string): Promise<Response> => (await cached(url)) ?? download(url);
 
+/** The manifest with the name that the page has chosen for the installed app. */
+async function manifest(name: string): Promise<Response> {
+  const plain = await file(MANIFEST);
+  return plain.ok ? Response.json({ ...(await plain.json()), name, short_name: name }) : plain;
+}
+
 /**
  * Caches the page and its files. The node also serves this script in place of any worker that another program has left
  * behind. Such a scope has no files, and the installation must succeed there, or the browser would keep the old worker.
@@ -131,7 +138,7 @@ async function install(): Promise<void> {
     await caches.open(CACHE);
     await Promise.all([...HASHES.keys()].map(add));
   } catch (e) {
-    if ((await fetch(`${PAGE}client/manifest.webmanifest`)).status !== 404) throw e;
+    if ((await fetch(MANIFEST)).status !== 404) throw e;
   }
 }
 
@@ -153,7 +160,8 @@ scope.addEventListener('activate', event =>
 
 scope.addEventListener('fetch', event => {
   const url = withoutQuery(event.request.url);
-  if (isCached(event.request)) event.respondWith(url === PAGE ? page() : file(url));
+  const name = url === MANIFEST && new URL(event.request.url).searchParams.get('name');
+  if (isCached(event.request)) event.respondWith(url === PAGE ? page() : name ? manifest(name) : file(url));
 });
 
 scope.addEventListener('fetch', event => {

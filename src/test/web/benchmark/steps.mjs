@@ -14,7 +14,7 @@ async function newDevice({ club, phone, report }) {
   const last = await club.talk(TEXTS_OF_A_MONTH);
   await phone.switchOn();
   await phone.load();
-  await press(phone.page, 'I already use Parley');
+  await press(phone.page, 'I’m already a member');
   await phone.page.getByText('Enter recovery words').click();
   await phone.page.getByLabel('Recovery words').fill(club.words);
   await phone.rests();

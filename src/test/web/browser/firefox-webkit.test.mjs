@@ -79,10 +79,12 @@ test('first run', async () => {
     await browser.type('form input', browser.name);
     await browser.click('button', 'Continue');
     await browser.find('button', 'Copy invite link');
+    const canAsk = await browser.run(() => 'Notification' in window && Notification.permission !== 'denied');
+    if (canAsk) await browser.click('dialog button', 'Not now');
   }
 });
 
-test('an invite link leads to a chat, and the first message to the offer of notifications', async () => {
+test('an invite link leads to a chat', async () => {
   const [inviter, guest] = both;
   await inviter.run(() => {
     const { writeText } = Clipboard.prototype;
@@ -102,10 +104,6 @@ test('an invite link leads to a chat, and the first message to the offer of noti
   await inviter.click('button', 'Accept');
   await write(inviter, 'Welcome');
   for (const browser of both) await browser.find('h1', otherThan(browser).name);
-  for (const browser of both) {
-    const canAsk = await browser.run(() => 'Notification' in window && Notification.permission !== 'denied');
-    if (canAsk) await browser.click('dialog button', 'Not now');
-  }
 });
 
 test('both send and receive, and the field grows with a long text', async () => {

@@ -22,7 +22,15 @@ const NAME = 'Riverside Rowing';
 const addressOf = (seed: number): string =>
   `0x${Array.from({ length: 5 }, (_, i) => (Math.imul(seed + 7 * i, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0')).join('')}`;
 
-const group = { leadsTo: 'group', title: 'Rowing club', members: 14, chat: CLUB, inviter: ada, joined: false } as const;
+const group = {
+  leadsTo: 'group',
+  title: 'Rowing club',
+  network: NAME,
+  members: 14,
+  chat: CLUB,
+  inviter: ada,
+  joined: false,
+} as const;
 
 /** What each code leads to: `#join=group`. */
 const CODES: Record<string, LinkPreview | Problem> = {

@@ -44,7 +44,7 @@ test('a newcomer on a phone opens the link, types a name, and writes while the a
   const sent = [];
   mara.on('request', request => sent.push(request.url(), request.postData(), JSON.stringify(request.headers())));
   await heading(mara, 'Rowing club');
-  assert.equal(mara.url(), node);
+  assert.equal(mara.url(), groupLink);
   await mara.reload();
   await heading(mara, 'Rowing club');
 
@@ -69,6 +69,8 @@ test('a stranger is asked for a link, and a link that is used up says whom to as
 
   await heading(stranger, /This link (has been used up|was turned off)/);
   await stranger.getByText('Ask the sender for a new link').waitFor();
+  await press(stranger, 'Continue without this link');
+  await heading(stranger, 'This is a private network');
   assert.equal(stranger.url(), node);
   await stranger.context().close();
 });
@@ -100,7 +102,7 @@ test('a member links another device', async () => {
   const code = await ada.evaluate(() => navigator.clipboard.readText());
 
   const laptop = await openPage(browser, node);
-  await press(laptop, 'I already use Parley');
+  await press(laptop, 'I’m already a member');
   await press(laptop, 'Link from another device');
   await laptop.getByLabel('Code').fill(code);
   await laptop.keyboard.press('Enter');

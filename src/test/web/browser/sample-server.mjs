@@ -65,7 +65,8 @@ async function bundle(script) {
 export async function serveSample(script = 'page.ts') {
   const files = await bundle(script);
   files.set('/', await readFile(join(client, 'public/index.html')));
-  files.set('/client/manifest.webmanifest', await readFile(join(client, 'public/manifest.webmanifest')));
+  for (const name of ['manifest.webmanifest', 'iphone.webmanifest'])
+    files.set(`/client/${name}`, await readFile(join(client, 'public', name)));
   files.set('/favicon.svg', await readFile(join(client, '../resources/web/favicon.svg')));
   for (const [name, bytes] of Object.entries(drawIcons())) files.set(`/client/${name}`, bytes);
   const server = createServer((request, response) => {

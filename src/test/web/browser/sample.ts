@@ -373,7 +373,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       ? {
           address: mara.address,
           name: mara.name,
-          key: 'browser',
+
           locked: false,
           saved: false,
           invitation: `https://parley.example/#${mara.address}`,
@@ -386,7 +386,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     me.value = {
       address: mara.address,
       name,
-      key: 'browser',
+
       locked: false,
       saved: false,
       invitation: `https://parley.example/#${mara.address}`,
@@ -399,8 +399,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   let offer = signal<OfferState>({ step: 'waiting' });
   const account: Account = {
     start: begin,
-    hasWallet: true,
-    startWithWallet: begin,
+    prepare: async () => undefined,
+    isPrepared: async () => false,
+    startWithPasskey: () => begin('Mara'),
+    wordsOfPasskey: async () => WORDS,
     setPicture: async bytes => void (me.value = { ...me.value!, picture: pictureUrl(bytes) }),
     rename: async name => void (me.value = { ...me.value!, name }),
     readCopy: async (_, passphrase) => {
@@ -564,6 +566,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     me,
     connection,
     conversations,
+    isLoadingChats: signal(false),
     archived,
     contacts,
     requests,

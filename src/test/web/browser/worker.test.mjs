@@ -6,7 +6,18 @@ import { Node } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
 import { pusher } from './pusher.mjs';
-import { connected, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
+import {
+  connected,
+  confirm,
+  copyInviteLink,
+  openPage,
+  openRequest,
+  press,
+  remove,
+  sees,
+  start,
+  write,
+} from './user.mjs';
 
 const { url: node } = await new Node('local').start();
 
@@ -61,6 +72,7 @@ async function upgradable(answers = () => false) {
 test('a click on a notification opens its conversation, and a delete closes it', async () => {
   const ada = await openPage(browser, node, WITH_NOTIFICATIONS);
   await start(ada, 'Ada');
+  await confirm(ada, 'Turn on notifications');
   const invitation = await copyInviteLink(ada);
   const ken = await openPage(browser, `${node}#${invitation}`);
   await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
@@ -69,7 +81,6 @@ test('a click on a notification opens its conversation, and a delete closes it',
   await openRequest(ada, 'Is the crane free?');
   await press(ada, 'Accept');
   await write(ada, 'Until noon.');
-  await press(ada, 'Turn on notifications');
   await press(ada, 'Settings');
   await ada.getByRole('switch', { name: 'Notifications', checked: true }).waitFor();
   await ada.evaluate(async () => void (await navigator.serviceWorker.ready));
@@ -106,6 +117,7 @@ test('a click on a notification opens its conversation, and a delete closes it',
 test('a push shows a notification in the user’s language, also beside a visible page', async () => {
   const page = await openPage(browser, node, WITH_NOTIFICATIONS);
   await start(page, 'Ada');
+  await confirm(page, 'Not now');
   await press(page, 'Settings');
   await press(page, /^Language/);
   await page.getByRole('dialog').getByText('Deutsch').click();

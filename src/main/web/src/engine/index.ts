@@ -31,7 +31,7 @@ export async function openParley(
   base = pageBase(),
   name = scopedName('parley', base),
 ): Promise<Parley> {
-  const link = new PendingLink(`${name}-link`);
+  const link = new PendingLink();
   const listeners = new Set<(arrival: Arrival) => void>();
   const device = await Device.open(env, name, base, arrival => listeners.forEach(listener => listener(arrival)));
   removeWhenMoved(device);
@@ -62,6 +62,10 @@ export async function openParley(
       return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base), elsewhere };
     }),
     conversations: computed(() => user()?.conversations.main.value ?? []),
+    isLoadingChats: computed(
+      () =>
+        user()?.isOutside.value === false && !tables.account.get('me')?.madeHere && !tables.node.get('current')?.listed,
+    ),
     archived: computed(() => user()?.conversations.archived.value ?? []),
     contacts: computed(() => user()?.contacts.all.value ?? []),
     requests: computed(() => user()?.conversations.requests.value ?? []),

@@ -53,10 +53,10 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       look: async code => (await joiner()).look(code),
       async join(code, name, networkName) {
         const chat = await (await joiner()).join(code, name, networkName);
-        if (link.code.peek() === code) link.set(undefined);
+        if (link.code.peek() === code) link.code.value = undefined;
         return chat;
       },
-      dismiss: () => link.set(undefined),
+      dismiss: () => void (link.code.value = undefined),
     },
     links: {
       forPerson: async () => (await links()).forPerson(),

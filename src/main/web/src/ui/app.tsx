@@ -2,10 +2,12 @@ import { computed, effect } from '@preact/signals';
 import { type ComponentChildren, type JSX, render } from 'preact';
 import { useErrorBoundary } from 'preact/hooks';
 import type { Parley } from '../model';
+import { followAppName } from './app-name';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';
 import { fetchShare } from './incoming/incoming';
+import { followLink } from './links/address';
 import { ParleyContext } from './shared/context';
 import { pageEnvironment } from './shared/errors';
 import { lazy } from './shared/lazy';
@@ -112,7 +114,9 @@ export function show(parley: Parley, root: HTMLElement): void {
   });
   followTheme(parley);
   followKeyboard();
+  followLink(parley);
   openLink(parley);
+  followAppName(parley);
   addEventListener('hashchange', () => openLink(parley));
   render(
     <ParleyContext.Provider value={parley}>

@@ -4,12 +4,13 @@ import { ChatPane } from './chat/chat';
 import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
-import { isCreatingAccount, openedLink } from './links/opened-link';
+import { codeBeforeAccount, isCreatingAccount, openedLink } from './links/opened-link';
 import { incoming } from './incoming/incoming';
 import { List } from './list/list';
 import { ConnectionAnnouncer } from './list/strips';
 import { FirstChat } from './new-chat/first-chat';
 import { Announcer } from './notifications/announcer';
+import { NotificationOffer } from './notifications/offer';
 import { showUnreadCount } from './list/unread-count';
 import { closeChat, openChat } from './shared/open-chat';
 import { route } from './shared/route';
@@ -44,6 +45,7 @@ export function MainLayout(): JSX.Element {
       {route.value.at === 'operator' ? <Operator /> : <Panes />}
       <OpenedLink />
       {incoming.value && <ShareSheet shared={incoming.value} />}
+      <NotificationOffer />
       <Announcer />
       <ConnectionAnnouncer />
     </>
@@ -51,8 +53,13 @@ export function MainLayout(): JSX.Element {
 }
 
 function OpenedLink(): JSX.Element | null {
-  const link = openedLink(useParley());
-  return link && !isCreatingAccount.value ? <JoinSheet key={link.code} link={link} /> : null;
+  const parley = useParley();
+  const link = openedLink(parley);
+  if (!link || isCreatingAccount.value) return null;
+  const isAfterSignIn = link.code === codeBeforeAccount.value;
+  // Only the list tells whether the user is where the link leads already.
+  if (isAfterSignIn && parley.isLoadingChats.value) return null;
+  return <JoinSheet key={link.code} link={link} isAfterSignIn={isAfterSignIn} />;
 }
 
 /** The list, the chat and its details. Where they do not fit side by side, each covers the one before it. */
@@ -89,7 +96,7 @@ function Pane(): JSX.Element | null {
     case 'list':
     case 'joining':
     case 'arriving':
-      if (parley.conversations.value.length === 0) {
+      if (parley.conversations.value.length === 0 && !parley.isLoadingChats.value) {
         return (
           <div class="first-chat-pane">
             <FirstChat />

@@ -61,7 +61,7 @@ test('a page without a node restores the backup of the terminal, and goes on wit
   const { page } = fresh;
   await fresh.installed();
   await page.reload();
-  await press(page, 'I already use Parley');
+  await press(page, 'I’m already a member');
   await press(page, 'Open a backup file');
   await a.stop();
   await page.locator('input[type=file]').setInputFiles(path(directory, 'terminal.parley'));

@@ -69,19 +69,19 @@ async function choose({ page }, chat, ...items) {
   for (const item of items) await page.locator('dialog[open] button', { hasText: item }).first().click();
 }
 
-test('notifications are offered after the first message', async () => {
+test('notifications are offered right after joining', async () => {
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const settings = { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port };
   [a, b] = await privateNetwork(await httpsNode('a', settings), await httpsNode('b', settings));
   ada = await firstAdmin(a, 'Ada', { permissions: ['notifications'] });
   await ada.context.addInitScript(usePushService, host);
   await ada.page.evaluate(usePushService, host);
+  await press(ada.page, 'Turn on notifications');
+  await ada.page.getByText('Notifications are on', { exact: true }).waitFor();
   ben = await join(await inviteFriend(ada.page), 'Ben', { at: b });
   await write(ben.page, 'Hello');
   await chatRow(ada.page, 'Hello').click();
   await write(ada.page, 'Welcome');
-  await press(ada.page, 'Turn on notifications');
-  await ada.page.getByText('Notifications are on', { exact: true }).waitFor();
   deliver = await pusher(ada.page);
 });
 
@@ -146,7 +146,7 @@ test('a chat that another device mutes at another node sends no push, until the 
   const words = (await ada.page.locator('.word-list .name').allTextContents()).join(' ');
   await closePage();
   laptop = await device(b.url);
-  await press(laptop.page, 'I already use Parley');
+  await press(laptop.page, 'I’m already a member');
   await press(laptop.page, /recovery words/i);
   await laptop.page.getByLabel('Recovery words').fill(words);
   await press(laptop.page, 'Restore account');

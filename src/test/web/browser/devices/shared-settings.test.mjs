@@ -46,7 +46,7 @@ test('on day 400 a phone with only the words has the nickname and the pin', asyn
     await Promise.all([ada.page.waitForResponse(isSent), ada.page.goto(a.url)]);
   }
   phone = await device(b.url, { phone: true });
-  await press(phone.page, 'I already use Parley');
+  await press(phone.page, 'I’m already a member');
   await press(phone.page, /recovery words/i);
   await phone.page.getByLabel('Recovery words').fill(words);
   await phone.page.keyboard.press('Enter');

@@ -36,7 +36,7 @@ test('a new browser has what the terminal has chosen', async () => {
   await chat('mute', friend, '8h');
 
   ada = await device(node.url);
-  await press(ada.page, 'I already use Parley');
+  await press(ada.page, 'I’m already a member');
   await press(ada.page, /recovery words/i);
   await ada.page.getByLabel('Recovery words').fill(words);
   await press(ada.page, 'Restore account');

@@ -30,7 +30,7 @@ async function writeDown(page) {
 
 async function newPhone() {
   const one = await device(b.url, { phone: true });
-  await press(one.page, 'I already use Parley');
+  await press(one.page, 'I’m already a member');
   await press(one.page, 'Enter recovery words');
   return one;
 }
@@ -116,7 +116,7 @@ test('a wrong word gets a clear message and changes nothing', async () => {
   await page.getByRole('dialog', { name: 'No account here has these words' }).waitFor();
 
   await page.reload();
-  await press(page, 'I already use Parley');
+  await press(page, 'I’m already a member');
   await press(page, 'Enter recovery words');
 });
 

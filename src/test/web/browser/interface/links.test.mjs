@@ -23,12 +23,13 @@ const linkTo = (page, code) => `${new URL(page.url()).origin}/#join=${code}`;
 test('a newcomer opens a group link, types a name, and is in the chat', () =>
   visit('?welcome#join=group', {}, async page => {
     await heading(page, 'Rowing club');
-    assert.equal(new URL(page.url()).hash, '');
+    assert.equal(new URL(page.url()).hash, '#join=group');
     assert.deepEqual(await calls(page), []);
     await page.locator('input:focus').fill('Mara');
     await page.keyboard.press('Enter');
     await page.locator('.log').waitFor();
     assert.deepEqual(await calls(page).then(all => all.slice(0, 2)), ['join group', 'start Mara']);
+    assert.equal(new URL(page.url()).hash, '');
     assert.equal(await page.getByRole('dialog').count(), 0);
   }));
 
@@ -83,7 +84,7 @@ test('a link that was opened offline loads when the connection is back', () =>
 
 test('a link waits until its user has signed in or unlocked, and joins only after a press', async () => {
   await visit('?welcome#join=group', {}, async page => {
-    await press('I already use Parley')(page);
+    await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
     await page.getByRole('textbox', { name: 'Recovery words' }).fill(WORDS);
     await press('Restore account')(page);
@@ -98,6 +99,15 @@ test('a link waits until its user has signed in or unlocked, and joins only afte
     await page.locator('.log').waitFor();
   });
 });
+
+test('Back does not bring a dismissed link back', () =>
+  visit('#join=group', {}, async page => {
+    await sheet(page, 'Rowing club').getByRole('button', { name: 'Cancel' }).click();
+    await chat('Ada')(page);
+    await page.evaluate(() => history.go(-2));
+    await page.locator('.log').waitFor({ state: 'detached' });
+    assert.equal(new URL(page.url()).hash, '');
+  }));
 
 test('a link in a message opens in the page, and one for another server offers a new tab', () =>
   visit('', {}, async page => {

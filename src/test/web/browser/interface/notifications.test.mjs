@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { asIphone, sendFirstMessage, withPermission } from '../screens/notifications.mjs';
+import { notInvited } from '../screens/links.mjs';
+import { asIphone, notOfferedYet, withPermission } from '../screens/notifications.mjs';
 import { chat, goTo } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -29,59 +30,56 @@ test('deleting a chat closes its notification', () =>
 
 const offer = page => page.getByRole('dialog', { name: 'Know when someone writes' });
 
-test('notifications are offered after the first message, and can be turned on there', () =>
+test('notifications are offered without a message of the user, and can be turned on there', () =>
   visit('', { phone: true }, async page => {
     await withPermission('granted')(page);
-    await sendFirstMessage(page);
+    await notOfferedYet(page);
     await offer(page).getByRole('button', { name: 'Turn on notifications' }).tap();
 
     await page.getByText('Notifications are on', { exact: true }).waitFor();
-    assert.deepEqual(await calls(page), ['send Hello', 'setPush true']);
+    assert.deepEqual(await calls(page), ['setPush true']);
     assert.ok(await page.evaluate(() => window.parley.settings.value.notify));
   }));
 
-test('the offer waits while the user types, and does not come back after "Not now"', () =>
+test('the offer waits until the user is let in, outlasts a change of the route, and ends with "Not now"', () =>
   visit('', {}, async page => {
-    await page.clock.install();
     await withPermission('granted')(page);
+    await notInvited(page);
+    await notOfferedYet(page);
     await chat('Ada')(page);
-    await page.evaluate(() => window.parley.change({ notificationsOffered: false }));
-    await page.clock.runFor(5_000);
-    assert.equal(await page.locator('dialog').count(), 0, 'older messages of the user do not count');
-
-    await page.locator('#composer').fill('One');
-    await page.keyboard.type('\nTwo');
-    await page.clock.runFor(5_000);
     assert.equal(await page.locator('dialog').count(), 0);
-    await page.keyboard.press('Enter');
+
+    await page.evaluate(() => (window.parley.problems.value = []));
+    await offer(page).waitFor();
+    await chat('Rowing club')(page);
     await offer(page).getByRole('button', { name: 'Not now' }).click();
 
-    await page.locator('#composer:focus').waitFor();
-    await page.keyboard.type('Three\n');
-    await page.locator('.message', { hasText: 'Three' }).waitFor();
-    await page.clock.runFor(5_000);
+    await offer(page).waitFor({ state: 'detached' });
+    await chat('Ada')(page);
     assert.equal(await page.locator('dialog').count(), 0);
-    assert.deepEqual(await calls(page), ['send One', 'send Two', 'send Three']);
+    assert.deepEqual(await calls(page), []);
   }));
 
 test('without a push service the page says that notifications need it to be open', () =>
   visit('', { expectedErrors: /no service/ }, async page => {
     await withPermission('granted')(page);
     await page.evaluate(() => void (window.parley.setPush = () => Promise.reject(new Error('no service'))));
-    await sendFirstMessage(page);
+    await notOfferedYet(page);
     await offer(page).getByRole('button', { name: 'Turn on notifications' }).click();
 
     await page.getByText('only while Parley is open').waitFor();
   }));
 
-test('an iPhone is offered the Home Screen, and a code that brings the account there', () =>
+test('somebody who has stayed in Safari is not asked again, and finds the steps in the settings', () =>
   visit('', { phone: true }, async page => {
     await asIphone(page);
-    await sendFirstMessage(page);
-    const sheet = page.getByRole('dialog', { name: 'Add Parley to your Home Screen' });
-    await sheet.getByRole('button', { name: 'Get the code' }).tap();
+    await withPermission('granted')(page);
+    await notOfferedYet(page);
+    await goTo({ at: 'settings' })(page);
+    assert.equal(await page.locator('dialog').count(), 0);
 
-    await page.getByText('Works once.').waitFor();
+    await page.getByRole('button', { name: /^Notifications/ }).tap();
+    await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).getByText('to sign in').waitFor();
   }));
 
 test('the switch for notifications follows the browser’s answer', () =>

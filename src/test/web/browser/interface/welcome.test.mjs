@@ -8,7 +8,7 @@ test('a name is enough to start, and an invitation opens the chat with its sende
   await visit(`?welcome#${ada}`, {}, async page => {
     await page.getByRole('heading', { name: 'Ada Ferreira invites you' }).waitFor();
     assert.equal(new URL(page.url()).hash, '', 'the address stays in no history');
-    assert.equal(await page.getByRole('button', { name: 'I already use Parley' }).count(), 0);
+    assert.equal(await page.getByRole('button', { name: 'I’m already a member' }).count(), 0);
     await page.getByLabel('Your name').fill('Mara');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Ada Ferreira' }).waitFor();
@@ -25,13 +25,13 @@ test('the field and the button stay above the keyboard of a small phone', () =>
 
 test('Back leads through the steps of signing in, and an invitation ends them', () =>
   visit('?welcome', {}, async page => {
-    await press('I already use Parley')(page);
+    await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
     await page.getByRole('heading', { name: 'Recovery words' }).waitFor();
     await page.goBack();
     await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
     await page.goBack();
-    await press('I already use Parley')(page);
+    await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
     await page.evaluate(() => (location.hash = window.people.ada.address));
     await page.getByRole('heading', { name: 'invites you' }).waitFor();
@@ -41,7 +41,7 @@ test('Back leads through the steps of signing in, and an invitation ends them', 
 test('the field for recovery words takes a numbered list, corrects a word, and completes the last one', () =>
   visit('?welcome', {}, async page => {
     const field = page.getByRole('textbox', { name: 'Recovery words' });
-    await press('I already use Parley')(page);
+    await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
     await field.fill('1. Ozone,\n2. drill 3 grab fiber curtian grace pudding thank cruise elder eight');
     await press('Restore account')(page);
@@ -58,7 +58,7 @@ test('the field for recovery words takes a numbered list, corrects a word, and c
 
 test('words of no account here are taken only if the user insists', () =>
   visit('?welcome', {}, async page => {
-    await press('I already use Parley')(page);
+    await press('I’m already a member')(page);
     await press('Enter recovery words')(page);
     await page.getByRole('textbox', { name: 'Recovery words' }).fill(OTHER_WORDS);
     await press('Restore account')(page);
@@ -74,7 +74,7 @@ test('a page that came over plain HTTP warns, and takes no existing account', ()
       () => (window.parley.connection.value = { ...window.parley.connection.value, origin: 'exposed' }),
     );
     await page.getByText('This connection isn’t secure.').waitFor();
-    await press('I already use Parley')(page);
+    await press('I’m already a member')(page);
     await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
     assert.deepEqual(await page.getByRole('button').evaluateAll(all => all.map(one => one.title)), ['Back']);
   }));
@@ -94,15 +94,4 @@ test('who has forgotten the passphrase can log out', () =>
     await page.getByRole('button', { name: 'Forgot your passphrase?' }).click();
     await page.getByRole('button', { name: 'Delete and log out' }).click();
     await page.getByRole('heading', { name: 'You’re logged out' }).waitFor();
-  }));
-
-test('the app on an iPhone’s Home Screen offers to bring the account from Safari', () =>
-  visit('?welcome', { phone: true, userAgent: 'Mozilla/5.0 (iPhone) Safari' }, async page => {
-    await page.addInitScript(() => {
-      const real = window.matchMedia;
-      window.matchMedia = query => real(query.includes('standalone') ? 'all' : query);
-    });
-    await page.reload();
-    await page.getByRole('button', { name: 'Bring it here' }).tap();
-    await page.getByRole('button', { name: 'Link from another device' }).waitFor();
   }));

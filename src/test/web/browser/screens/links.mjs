@@ -68,7 +68,7 @@ export default [
   ['expired link', '?welcome#join=expired', see('has expired')],
   ['wrong link', '?welcome#join=wrong', see('doesn’t work')],
   ['offline', '?welcome', steps(offline, see('keeps trying'))],
-  ['sign in to join', '?welcome#join=group', steps(press('I already use Parley'), see('if you trust'))],
+  ['sign in to join', '?welcome#join=group', steps(press('I’m already a member'), see('if you trust'))],
   ['private server', '?welcome', steps(privateServer, see('private network'))],
   ['join with an account', '#join=group', see('14 members')],
   ['used link with an account', '#join=used', see('for a new link')],

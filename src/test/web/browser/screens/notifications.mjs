@@ -1,4 +1,4 @@
-import { chat, dialog, steps } from './steps.mjs';
+import { dialog, goTo, press, steps } from './steps.mjs';
 
 /** Lets the browser answer `answer` when the page asks for notifications. A headless one cannot ask its user. */
 export const withPermission = answer => page =>
@@ -11,14 +11,9 @@ export const withPermission = answer => page =>
 export const asIphone = page =>
   page.evaluate(() => void Object.defineProperty(navigator, 'userAgent', { value: 'Mozilla/5.0 (iPhone) Safari' }));
 
-export async function sendFirstMessage(page) {
-  await page.evaluate(() => window.parley.change({ notificationsOffered: false }));
-  await chat('Ada')(page);
-  await page.locator('#composer').fill('Hello');
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
-}
+export const notOfferedYet = page => page.evaluate(() => window.parley.change({ notificationsOffered: false }));
 
 export default [
-  ['offer', '', steps(withPermission('granted'), sendFirstMessage, dialog)],
-  ['Home Screen', '', steps(asIphone, sendFirstMessage, dialog)],
+  ['offer', '', steps(withPermission('granted'), notOfferedYet, dialog)],
+  ['Home Screen', '', steps(asIphone, goTo({ at: 'settings' }), press('Install Parley'), dialog)],
 ];

@@ -85,4 +85,17 @@ export default [
     '',
     steps(renew('keys_replaced'), press('Continue without old messages'), see('stay unreadable')),
   ],
+  [
+    'words behind a passkey',
+    '',
+    steps(
+      page =>
+        page.evaluate(() => {
+          const { me } = window.parley;
+          me.value = { ...me.value, saved: true, passkey: { id: 'AAAA', areWordsSaved: false } };
+        }),
+      goTo({ at: 'settings', page: 'words' }),
+      see('Your passkey'),
+    ),
+  ],
 ];

@@ -1,11 +1,22 @@
+import { asInstalled, INSTAGRAM, IPHONE } from '../phones.mjs';
+import { privateServer } from './links.mjs';
 import { dialog, press, see, steps, OTHER_WORDS, WORDS } from './steps.mjs';
 
 const ADA = '0xc4bad3c248edcf608bbd5652139374456583616f';
 
 const expose = page =>
   page.evaluate(() => (window.parley.connection.value = { ...window.parley.connection.value, origin: 'exposed' }));
-const signIn = method => steps(press('I already use Parley'), press(method));
+const signIn = method => steps(press('I’m already a member'), press(method));
 const type = (label, text) => page => page.getByRole('textbox', { name: label }).fill(text);
+
+/** The page has taken the query out of its address, and reads the user agent when it starts. */
+const reloadAs = value => async page => {
+  await page.addInitScript(value => Object.defineProperty(navigator, 'userAgent', { value }), value);
+  const { origin, hash } = new URL(page.url());
+  await page.goto('about:blank');
+  await page.goto(`${origin}/?welcome${hash}`);
+  await page.locator('.welcome').waitFor();
+};
 
 async function openBackup(page) {
   await page
@@ -28,7 +39,7 @@ export default [
   ],
   ['plain HTTP', '?welcome', steps(expose, see('isn’t secure'))],
   ['operator', '?welcome#operator', see('manage this server')],
-  ['sign in', '?welcome', steps(press('I already use Parley'), see('Welcome back'))],
+  ['sign in', '?welcome', steps(press('I’m already a member'), see('Welcome back'))],
   ['device code', '?welcome', steps(signIn('Link from another device'), type('Code', 'K7DM'), press('Continue'))],
   ['scanned code', '?welcome#device=K7DM', see('Link this device')],
   ['recovery words', '?welcome', steps(signIn('Enter recovery words'), type('Recovery words', 'ozone drill gra'))],
@@ -49,7 +60,14 @@ export default [
   ],
   ['backup file', '?welcome', signIn('Open a backup file')],
   ['owner of the backup', '?welcome', steps(signIn('Open a backup file'), openBackup, see('Is this your account?'))],
-  ['wallet', '?welcome', signIn('Use a wallet')],
+  ['install first', '?welcome#join=group', steps(reloadAs(IPHONE), see('Add to Home Screen'))],
+  ['install without a link', '?welcome', steps(reloadAs(IPHONE), see('Add to Home Screen'))],
+  ['inside another app', '?welcome#join=group', steps(reloadAs(INSTAGRAM), see('Open in your browser'))],
+  [
+    'installed without a link',
+    '?welcome',
+    steps(page => page.addInitScript(asInstalled), reloadAs(IPHONE), privateServer, see('private network')),
+  ],
   ['locked', '?locked', see('Parley is locked')],
   ['logged out', '', steps(page => page.evaluate(() => window.parley.account.remove()), see('logged out'))],
 ];

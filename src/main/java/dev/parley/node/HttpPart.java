@@ -128,7 +128,8 @@ final class HttpPart implements NodePart {
             .http()
             .withAccess(store.membership().access())
             .withPush(options.http().push().withDirectory(options.data())),
-        new NodeDescription(key.node().id(), Parley.version(), extensions.ports()),
+        new NodeDescription(
+            key.node().id(), Parley.version(), extensions.ports(), options.membership().url()),
         operators,
         new EntranceOptions(
             key.signingKey(),

@@ -6,6 +6,7 @@ import type {
   ChatId,
   DraftMention,
   MessageId,
+  OwnPasskey,
   Period,
   Problem,
   RefusedChange,
@@ -78,12 +79,12 @@ export interface Account {
   readonly address: Address;
   /** The private key. */
   readonly key: string;
-  /** The entropy of the recovery words. Only the device that made them has it, until the user has written them down. */
+  /** The entropy of the recovery words, until the user has written them down. Absent if a passkey is their backup. */
   readonly entropy?: string | undefined;
   /** The same for the second set of words, from which a new secret derives. */
   readonly secondEntropy?: string | undefined;
-  /** Whether the keys are derived from a browser wallet. */
-  readonly wallet: boolean;
+  /** The passkey from which the words derive. */
+  readonly passkey?: OwnPasskey | undefined;
   /** Whether the signing key was made here, so no other device can have announced an encryption key. */
   readonly madeHere: boolean;
   /** The secret for encryption; absent if only a signing key was imported. */
@@ -184,6 +185,10 @@ export interface ListedRoster extends Network {
 export interface JoinAttempt {
   /** Of the key of a newcomer, who gets an account only when the join has succeeded. */
   readonly entropy?: string | undefined;
+  /** The passkey that has given this entropy. */
+  readonly passkey?: { readonly id: string; readonly isBackedUp: boolean } | undefined;
+  /** The newcomer's picture, in base64. */
+  readonly picture?: string | undefined;
   /** The address of the link's key, and the node's answer about it. */
   readonly link?: Address | undefined;
   readonly offer?: Offer | undefined;

@@ -81,6 +81,11 @@ export class People {
     }
     const lookalikes = [...bySkeleton.values()].filter(alike => alike.length > 1);
     const tags = new Map(lookalikes.flatMap(distinctTags));
+    // The only one who is still in the network needs none. Those who are out keep theirs, for their old messages.
+    for (const alike of lookalikes) {
+      const inside = alike.filter(address => !this.isOutside(address).value);
+      if (inside.length === 1) tags.delete(inside[0]!);
+    }
     // An owner whom an admin has confirmed keeps the plain name, if only the keys of the thief look like it.
     for (const address of tags.size > 0 ? person.ids.value : []) {
       const { next, confirmedBy, rivals = [] } = this.succession(address).value ?? {};
@@ -117,6 +122,10 @@ export class People {
   /** Undefined outside a private network, and until this device knows who is in it. */
   private readonly isInRoster = computedFor(address => this.roster.value?.has(address));
 
+  private readonly isOutside = computedFor(
+    address => this.isInRoster(address).value === false || this.session.store.tables.person.get(address)?.out === true,
+  );
+
   /** @param isContact reads signals */
   constructor(
     private readonly session: Session,
@@ -140,7 +149,7 @@ export class People {
       ...(known?.succession && { replaced: true }),
       ...(known?.blocked && { blocked: true }),
       ...(address === this.session.self && { isMe: true }),
-      ...((this.isInRoster(address).value === false || known?.out) && { outside: true }),
+      ...(this.isOutside(address).value && { outside: true }),
     };
   }
 

@@ -10,7 +10,7 @@ import { identityOf, type People } from '../sync/people';
 import type { Session } from '../sync/session';
 
 export function meOf(session: Session, people: People, base: URL): ReadonlySignal<Me> {
-  const { account, person, nodes, chat } = session.store.tables;
+  const { account, person, nodes, chat, network } = session.store.tables;
   /** Whether the browser has granted persistent storage. */
   const persists = signal(true);
 
@@ -30,14 +30,16 @@ export function meOf(session: Session, people: People, base: URL): ReadonlySigna
   session.background(askPersistence());
   return computed(() => {
     const me = account.get('me')!;
-    const { address, wallet, name, entropy, secondEntropy, push, lockOut, lockedOut } = me;
-    const saved = !entropy && !secondEntropy;
+    const { address, passkey, name, entropy, secondEntropy, push, lockOut, lockedOut } = me;
+    // An admin may have nobody who can replace a lost account, so a passkey is not enough.
+    const needsWords = passkey?.areWordsSaved === false && network.get('current')?.roster?.role === 'admin';
+    const saved = !entropy && !secondEntropy && !needsWords;
     const picture = me.picture === undefined ? people.at(address).value.picture : pictureUrl(unbase64(me.picture));
     return {
       address,
       name: name ?? nameOf(identityOf(person.get(address))),
       ...(picture && { picture }),
-      key: wallet ? 'wallet' : 'browser',
+      ...(passkey && { passkey }),
       locked: false,
       push,
       ...(lockOut && !lockOut.byLink ? { lockOut: 'running' } : lockedOut && { lockOut: 'done' }),

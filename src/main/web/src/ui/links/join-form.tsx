@@ -8,7 +8,7 @@ import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
-import { NameField, useNewName } from '../welcome/name-field';
+import { useNewcomer } from '../welcome/newcomer';
 import { closeLink, isCreatingAccount, type OpenedLink } from './opened-link';
 
 export const isForFirstAdmin = ({ leadsTo, members }: LinkPreview): boolean => leadsTo === 'network' && members === 0;
@@ -21,13 +21,14 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const parley = useParley();
   const isNewcomer = parley.phase.value === 'welcome';
   const isFirst = isForFirstAdmin(preview);
-  const [name, setName] = useNewName();
+  const newcomer = useNewcomer();
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
   const join = async (): Promise<void> => {
     isCreatingAccount.value = isNewcomer;
     try {
+      const name = isNewcomer ? await newcomer.prepare() : undefined;
       const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
-      const chat = await parley.joining.join(link.code, isNewcomer ? name.trim() : undefined, renamed);
+      const chat = await parley.joining.join(link.code, name, renamed);
       closeLink(parley);
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });
       if (!chat && !isFirst && !isNewcomer && !preview.joined) showToast(t('join.done', { title: preview.title }));
@@ -37,7 +38,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   };
   return (
     <Form action={actionOf(preview)} onSubmit={join}>
-      {isNewcomer && <NameField value={name} onInput={setName} />}
+      {isNewcomer && newcomer.fields}
       {isFirst && (
         <Field
           label={t('join.first.name')}

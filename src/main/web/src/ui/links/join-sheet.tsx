@@ -1,16 +1,32 @@
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { Button } from '../components/button';
 import { Sheet } from '../components/sheet';
+import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
+import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { closeLink, type OpenedLink } from './opened-link';
 import { useLinkView } from './preview';
 
+interface Props {
+  link: OpenedLink;
+  /** The user has seen the link on the first screen. Then it is shown again only if there is something to join. */
+  isAfterSignIn: boolean;
+}
+
 /** Asks a user who has an account whether to join by a link. */
-export function JoinSheet({ link }: { link: OpenedLink }): JSX.Element {
+export function JoinSheet({ link, isAfterSignIn }: Props): JSX.Element | null {
   const parley = useParley();
-  const { kind, picture, lead, title, text, body } = useLinkView(link, 72);
+  const { kind, picture, lead, title, text, body, preview } = useLinkView(link, 72);
   const close = (): void => closeLink(parley);
+  const isDone = isAfterSignIn && (preview?.joined || (kind === 'refused' && !isOutside(parley)));
+  useEffect(() => {
+    if (!isDone) return;
+    close();
+    if (preview?.chat) startOver({ at: 'chat', chat: preview.chat });
+  }, [isDone]);
+  if (isDone || (isAfterSignIn && kind === 'loading')) return null;
   const top = (
     <>
       {picture}

@@ -13,6 +13,9 @@ const chosen = signal<OpenedLink | undefined>(undefined);
 /** Set while a newcomer joins. The account opens before the link is done with, which must not show the link again. */
 export const isCreatingAccount = signal(false);
 
+/** The link that was open when the user signed in. */
+export const codeBeforeAccount = signal<string | undefined>(undefined);
+
 const linkHere = (code: string): OpenedLink => ({ code, url: new URL(`#join=${code}`, pageBase()) });
 
 export function openedLink({ joining }: Parley): OpenedLink | undefined {
@@ -30,7 +33,7 @@ export function openLinkIn({ joining }: Parley, text: string): boolean {
 }
 
 export function closeLink({ joining }: Parley): void {
-  chosen.value = undefined;
+  chosen.value = codeBeforeAccount.value = undefined;
   joining.dismiss();
 }
 

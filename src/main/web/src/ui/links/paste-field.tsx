@@ -1,9 +1,30 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { Button } from '../components/button';
 import { Field } from '../components/field';
+import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
+import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 import { openLinkIn } from './opened-link';
+
+/** Opens the link that the user has copied before installing the app. */
+export function PasteButton({ look }: { look: 'main' | 'soft' }): JSX.Element {
+  const parley = useParley();
+  const paste = async (): Promise<void> => {
+    // The user may refuse it.
+    const text = await navigator.clipboard.readText().catch(() => '');
+    if (openLinkIn(parley, text)) return;
+    const by = parley.people.readInvitation(text);
+    if (by) replace({ at: 'invited', by });
+    else showToast(t('paste.none'));
+  };
+  return (
+    <Button look={look} icon="link" onClick={() => void paste()}>
+      {t('paste.copied')}
+    </Button>
+  );
+}
 
 /** The field for somebody who is outside a private network. A link that is pasted into it opens at once. */
 export function PasteField({ onOpened }: { onOpened?: () => void }): JSX.Element {

@@ -79,7 +79,7 @@ function describeLink(
   size: number,
   isInNetwork: boolean,
 ): Omit<LinkView, 'kind'> {
-  const { leadsTo, title, members, chat, inviter, joined } = preview;
+  const { leadsTo, title, network, members, chat, inviter, joined } = preview;
   const logo = <Logo size={size} />;
   if (leadsTo === 'node') {
     const body = <NodeCommand url={link.url.href} />;
@@ -96,6 +96,7 @@ function describeLink(
       body,
     };
   }
+  const count = t('member.count', { count: members });
   const who = inviter && <Name person={inviter} />;
   return {
     picture:
@@ -111,7 +112,7 @@ function describeLink(
       </p>
     ),
     title,
-    text: joined ? t('join.member') : t('member.count', { count: members }),
+    text: joined ? t('join.member') : network ? `${t('join.inNetwork', { network })} · ${count}` : count,
     body,
   };
 }

@@ -84,7 +84,7 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
       </>
     );
   }
-  if (!last) return <span class="preview-text">{t('list.noMessages')}</span>;
+  if (!last) return <NoMessages />;
   const { author, own, content } = last;
   const text = line(content, nameOf(author), own, { me, kind });
   if (content.type === 'deleted') {
@@ -108,6 +108,10 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
       {userText(text)}
     </>
   );
+}
+
+function NoMessages(): JSX.Element {
+  return <span class="preview-text">{useParley().isLoadingChats.value ? '…' : t('list.noMessages')}</span>;
 }
 
 const userText = (text: string): JSX.Element => <bdi class="preview-text">{text.slice(0, PREVIEW_LENGTH)}</bdi>;

@@ -1,6 +1,7 @@
 import { useComputed, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { appName } from '../app-name';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { SearchField } from '../components/field';
@@ -83,7 +84,9 @@ function HomeBar(): JSX.Element {
   return (
     <header class="bar list-bar">
       <Logo />
-      <h1 tabIndex={-1}>Parley</h1>
+      <h1 class="truncated" tabIndex={-1}>
+        <bdi>{appName(parley)}</bdi>
+      </h1>
       <span class={floats ? 'floating' : undefined}>
         <IconButton
           icon="edit"
@@ -128,6 +131,7 @@ function Chats(): JSX.Element {
 
 /** Beside the list, the main pane says how to start. */
 function NoChats(): JSX.Element | null {
+  if (useParley().isLoadingChats.value) return <p class="list-note quiet centered">{t('list.loading')}</p>;
   if (columns.value > 1) return <p class="list-note quiet centered">{t('list.empty')}</p>;
   return route.value.at === 'list' || route.value.at === 'joining' ? <FirstChat /> : null;
 }

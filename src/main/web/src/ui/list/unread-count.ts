@@ -1,10 +1,11 @@
 import { computed, effect } from '@preact/signals';
 import type { Conversation, Parley } from '../../model';
+import { titlePrefix } from '../app-name';
 
 const wantsAttention = ({ unread, muted }: Conversation): boolean => unread > 0 && !muted;
 
 function show(chats: number, hasRequest: boolean): void {
-  document.title = `${chats > 0 ? `(${chats}) ` : hasRequest ? '• ' : ''}Parley`;
+  titlePrefix.value = chats > 0 ? `(${chats}) ` : hasRequest ? '• ' : '';
   // Browsers that have this function may still refuse, for instance in a page that is not installed.
   navigator.setAppBadge?.(chats).catch(() => undefined);
 }

@@ -6,13 +6,12 @@ import { nameOf } from '../shared/person';
 import { line } from '../shared/descriptions';
 import { closeNotification, notify } from './notify';
 import { useNotifications } from './use-notifications';
-import { useNotificationOffer } from './use-offer';
 
 /** A live region: screen readers announce new messages, but not the history. */
 export function Announcer(): JSX.Element {
   const parley = useParley();
   const [said, setSaid] = useState({ id: '', text: '' });
-  useNotificationOffer();
+
   useNotifications();
   useEffect(
     () =>

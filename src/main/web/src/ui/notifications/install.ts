@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 
 /** An iPad calls itself a Macintosh. */
-const isIphone = (): boolean =>
+export const isIphone = (): boolean =>
   /iPhone|iPad/.test(navigator.userAgent) ||
   (navigator.userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
 
@@ -10,9 +10,16 @@ const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matc
 
 /**
  * In an iPhone's browser a page gets no notifications, and loses its data after a week without a visit. Over plain HTTP the
- * installed app could neither notify nor be linked to the account.
+ * installed app could not notify either.
  */
 export const needsHomeScreen = (): boolean => isIphone() && !isInstalled() && isSecureContext;
+
+/** Apps that open links in a browser of their own, and name it. `wv` is any such browser on Android. */
+const IN_APP = /; wv\)|FBAN|FBAV|FB_IAB|Instagram|Line\/|MicroMessenger|Snapchat|musical_ly|LinkedInApp|Twitter|GSA\//;
+
+/** Whether the page is shown inside another app. An account that is made there is in no browser of the user. */
+export const isInOtherApp = (): boolean =>
+  !isInstalled() && (IN_APP.test(navigator.userAgent) || (isIphone() && !navigator.userAgent.includes('Safari')));
 
 /** An app on an iPhone's Home Screen has storage of its own: it starts without the account from the browser. */
 export const isHomeScreenApp = (): boolean => isIphone() && isInstalled() && isSecureContext;

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { appName } from '../app-name';
 import { Button } from '../components/button';
 import { Logo } from '../components/flag';
 import { Sheet } from '../components/sheet';
@@ -7,20 +8,11 @@ import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { problemOf } from '../shared/errors';
 import { t } from '../shared/texts';
-import { HomeScreenSheet } from './home-screen-sheet';
-import { needsHomeScreen } from './install';
+
 import { canPush, turnOnNotifications } from './permission';
 
-interface Props {
-  /** The name of the chat, for the example. */
-  chat: string;
-  onClose: () => void;
-}
-
-/** Offers notifications, or on an iPhone the Home Screen, which they need there. */
-export function OfferSheet({ chat, onClose }: Props): JSX.Element {
+export function OfferSheet({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  if (needsHomeScreen()) return <HomeScreenSheet onClose={onClose} />;
   const accept = (): void => {
     onClose();
     turnOnNotifications(parley).then(
@@ -32,7 +24,7 @@ export function OfferSheet({ chat, onClose }: Props): JSX.Element {
     <div class="notification-example" aria-hidden="true">
       <Logo size={36} />
       <p class="truncated">
-        <b>{chat}</b>
+        <b>{appName(parley)}</b>
         <br />
         {t('notifications.body')}
       </p>

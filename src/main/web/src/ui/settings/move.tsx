@@ -28,7 +28,8 @@ export function Move({ me }: { me: Me }): JSX.Element {
     <Page title={t('move')}>
       <p class="page-intro quiet">{t('move.text', names)}</p>
       <Strip>{t('move.risk', names)}</Strip>
-      {me.saved ? (
+      {/* A passkey does not work at the other address. */}
+      {me.saved && me.passkey?.areWordsSaved !== false ? (
         <Offering key={elsewhere.url} purpose="move">
           {offer => <Way offer={offer} url={elsewhere.url} other={names.other} />}
         </Offering>

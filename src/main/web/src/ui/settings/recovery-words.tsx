@@ -9,10 +9,11 @@ import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
 import { showToast } from '../components/toast';
-import { ErrorMessage } from '../shared/action';
+import { ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
+import { askPasskey } from '../shared/passkey';
 import { putOffReminder } from '../shared/recovery-words';
 import { back } from '../shared/route';
 import { t } from '../shared/texts';
@@ -25,18 +26,24 @@ interface Words {
   readonly isSecond: boolean;
 }
 
-/** Shows the words until the user has typed them back. After that, they can only be checked. */
+/** Shows the words until the user has typed them back. After that, only a passkey can show them. */
 export function RecoveryWords({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
   const { value: unsaved, problem, reload } = useLoad(() => parley.account.words(), [me.saved]);
   const [seen, setSeen] = useState<string>();
   const [checking, setChecking] = useState(false);
-  const text = unsaved?.first ?? unsaved?.second;
-  const words = text ? { all: wordsIn(text), isSecond: !unsaved!.first } : undefined;
+  const [ofPasskey, setOfPasskey] = useState<string>();
+  const text = unsaved?.first ?? unsaved?.second ?? ofPasskey;
+  const words = text ? { all: wordsIn(text), isSecond: text === unsaved?.second } : undefined;
+  const showOfPasskey = (unlocked: string): void => {
+    setOfPasskey(unlocked);
+    setSeen(unlocked);
+  };
   const check = async (typed: string): Promise<void> => {
     if (words) requireSame(wordsIn(typed), words.all);
     await parley.account.confirmWords(typed);
     setChecking(false);
+    setOfPasskey(undefined);
     showToast(t('words.right'));
     reload();
   };
@@ -51,7 +58,12 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
         <>
           <p class="page-intro quiet">{t(words.isSecond ? 'words.second' : 'words.text')}</p>
           {/* The key covers them again during the check. */}
-          <CoveredWords key={`${words.isSecond} ${checking}`} words={words} onShow={() => setSeen(text)} />
+          <CoveredWords
+            key={`${words.isSecond} ${checking}`}
+            words={words}
+            isUncovered={text === ofPasskey && !checking}
+            onShow={() => setSeen(text)}
+          />
           <Strip>
             <b>{t('words.never')}</b> {t('words.warning')}
           </Strip>
@@ -60,24 +72,25 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
             <Button look="main" disabled={seen !== text} onClick={() => setChecking(true)}>
               {t('words.written')}
             </Button>
-            <Button onClick={remindLater}>{t('words.later')}</Button>
+            {!me.saved && <Button onClick={remindLater}>{t('words.later')}</Button>}
           </div>
         </>
       )}
       {unsaved && !words && (
         <>
-          <p class="page-intro quiet">{t('words.gone')}</p>
-          <Card hint={t('words.gone.hint')}>
+          <p class="page-intro quiet">{t(me.passkey ? 'words.passkey' : 'words.gone')}</p>
+          {me.passkey && <BehindPasskey id={me.passkey.id} onUnlock={showOfPasskey} />}
+          <Card hint={!me.passkey && t('words.gone.hint')}>
             <Row icon="buoy" label={t('words.check')} arrow onClick={() => setChecking(true)} />
             <BackupRow />
           </Card>
         </>
       )}
-      {me.key === 'wallet' && <small class="page-intro">{t('words.wallet')}</small>}
+
       {checking && (
         <Sheet
           title={t('words.check')}
-          text={t(words ? 'words.check.text' : 'signIn.words.text')}
+          text={t(words && (words.isSecond || !me.passkey) ? 'words.check.text' : 'signIn.words.text')}
           onClose={() => setChecking(false)}
         >
           <WordsForm action={t('words.check.go')} onSubmit={check} />
@@ -93,10 +106,44 @@ function requireSame(typed: readonly string[], shown: readonly string[]): void {
   if (isWord(typed[wrong] ?? '')) throw new Refusal({ code: 'word_differs', position: wrong + 1 });
 }
 
-/** The words hide when the window loses the focus. */
-function CoveredWords({ words, onShow }: { words: Words; onShow: () => void }): JSX.Element {
+function BehindPasskey({ id, onUnlock }: { id: string; onUnlock: (words: string) => void }): JSX.Element {
+  const { account } = useParley();
+  const { problem, run } = useAction();
+  const unlock = async (): Promise<void> => {
+    const passkey = await askPasskey(id);
+    if (passkey) onUnlock(await account.wordsOfPasskey(passkey));
+  };
+  return (
+    <div class="words-area stack">
+      <Cover onShow={() => void run(unlock)} />
+      <ErrorMessage of={problem} />
+    </div>
+  );
+}
+
+function Cover({ onShow }: { onShow: () => void }): JSX.Element {
   const clickable = useClickGuard();
-  const [shown, setShown] = useState(false);
+  return (
+    <div class="card words-cover stack centered">
+      <Icon name="eye" />
+      <p>{t('words.covered')}</p>
+      <Button look="soft" disabled={!clickable} onClick={onShow}>
+        {t('words.show')}
+      </Button>
+    </div>
+  );
+}
+
+interface CoveredProps {
+  words: Words;
+  /** At first, because the user has just asked for them. */
+  isUncovered: boolean;
+  onShow: () => void;
+}
+
+/** The words hide when the window loses the focus. */
+function CoveredWords({ words, isUncovered, onShow }: CoveredProps): JSX.Element {
+  const [shown, setShown] = useState(isUncovered);
   const area = useRef<HTMLDivElement>(null);
   const print = usePrint();
   useEffect(() => {
@@ -129,13 +176,7 @@ function CoveredWords({ words, onShow }: { words: Words; onShow: () => void }): 
           </div>
         </>
       ) : (
-        <div class="card words-cover stack centered">
-          <Icon name="eye" />
-          <p>{t('words.covered')}</p>
-          <Button look="soft" disabled={!clickable} onClick={show}>
-            {t('words.show')}
-          </Button>
-        </div>
+        <Cover onShow={show} />
       )}
     </div>
   );

@@ -55,10 +55,21 @@ const layers: (() => void)[] = [];
 
 const same = (a: Route, b: Route): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-const addressOf = ({ at }: Route): string => location.pathname + (at === 'operator' ? '#operator' : '');
+/** The fragment of an invite link that has not been used yet. */
+let linkFragment = '';
+
+const addressOf = ({ at }: Route): string => location.pathname + (at === 'operator' ? '#operator' : linkFragment);
 
 function store(place: Place, how: 'pushState' | 'replaceState'): void {
   history[how]((here = place), '', addressOf(place.route));
+}
+
+/** Puts the code of an invite link into the address, or takes it out. */
+export function keepInAddress(code: string | undefined): void {
+  const fragment = code ? `#join=${code}` : '';
+  if (fragment === linkFragment) return;
+  linkFragment = fragment;
+  store(here, 'replaceState');
 }
 
 function show(next: Route): void {
@@ -74,7 +85,11 @@ addEventListener('popstate', () => {
   const from = here;
   here = stored();
   const staysInRoute = from.extra > 0 && isPlace(history.state) && here.depth === from.depth - 1;
-  if (!staysInRoute) return show(here.route);
+  if (!staysInRoute) {
+    // The entry may still have a link that was used since.
+    if (isPlace(history.state)) store(here, 'replaceState');
+    return show(here.route);
+  }
   store({ route: from.route, depth: here.depth, extra: from.extra - 1 }, 'replaceState');
   if (layers.length > 0) layers.pop()!();
   else skipExtraEntries();

@@ -9,7 +9,7 @@ import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { WordsForm } from '../shared/words-form';
 import { Step } from './frame';
-import { usePreload } from './name-field';
+import { usePreload } from './newcomer';
 
 export function FromWords({ onBack }: { onBack: () => void }): JSX.Element {
   const { account } = useParley();

@@ -1,23 +1,31 @@
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { invitedTo } from '../app-name';
 import { Button } from '../components/button';
 import { closeLink, type OpenedLink } from '../links/opened-link';
 import { useLinkView } from '../links/preview';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { Encrypted, Step } from './frame';
+import { needsOtherBrowser, OtherBrowser } from './other-browser';
 
 /** The first screen of somebody who has opened an invite link. */
 export function Join({ link, onSignIn }: { link: OpenedLink; onSignIn: () => void }): JSX.Element {
   const parley = useParley();
   const { kind, body, preview, ...heading } = useLinkView(link, 80);
+  const network = preview?.chat ? preview.network : preview?.title;
+  useEffect(() => {
+    invitedTo.value = network;
+    return () => void (invitedTo.value = undefined);
+  }, [network]);
   const canJoin = preview && preview.leadsTo !== 'node';
-  const footer = canJoin ? (
+  if (canJoin && needsOtherBrowser()) return <OtherBrowser link={link.url.href} heading={heading} />;
+  const footer = kind !== 'loading' && (
     <>
       <Button onClick={onSignIn}>{t('welcome.signIn')}</Button>
-      {preview.leadsTo !== 'channel' && <Encrypted />}
+      {!canJoin && <Button onClick={() => closeLink(parley)}>{t('join.leave')}</Button>}
+      {canJoin && preview.leadsTo !== 'channel' && <Encrypted />}
     </>
-  ) : (
-    kind !== 'loading' && <Button onClick={() => closeLink(parley)}>{t('join.leave')}</Button>
   );
   return (
     <Step key={kind} {...heading} footer={footer}>

@@ -1,30 +1,37 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Problem } from '../../model';
 import { Logo } from '../components/flag';
-import { Form } from '../components/form';
 import { useLayer } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { Strip } from '../components/strip';
 import { openedLink } from '../links/opened-link';
+import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
+import { canUsePasskeys } from '../shared/passkey';
 import { t } from '../shared/texts';
 import { Step } from './frame';
 import { FromBackup } from './from-backup';
 import { FromDevice } from './from-device';
 import { FromWords } from './from-words';
-import { NameField } from './name-field';
 
 const METHODS = [
   { name: 'device', icon: 'laptop', Screen: FromDevice },
   { name: 'words', icon: 'buoy', Screen: FromWords },
   { name: 'backup', icon: 'file', Screen: FromBackup },
-  { name: 'wallet', icon: 'wallet', Screen: FromWallet },
 ] as const;
 
 type Method = (typeof METHODS)[number];
 
+interface Props {
+  /** Why the passkey did not work. */
+  problem: Problem | null;
+  onPasskey: () => void;
+  onBack: () => void;
+}
+
 /** The ways into an existing account. The steps are layers and not routes, so that Back never leads here later. */
-export function SignIn({ onBack }: { onBack: () => void }): JSX.Element {
+export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [method, setMethod] = useState<Method>();
   useLayer(onBack);
@@ -34,11 +41,13 @@ export function SignIn({ onBack }: { onBack: () => void }): JSX.Element {
     <Step picture={<Logo size={80} />} title={t('signIn.title')} text={!exposed && t('signIn.text')} onBack={onBack}>
       {/* A link may lead to a stranger's server, whose page would get the account. */}
       {!exposed && openedLink(parley) && <Strip>{t('signIn.trust', { host: location.host })}</Strip>}
+      <ErrorMessage of={problem} />
       {exposed ? (
         <Strip>{t('problem.exposed')}</Strip>
       ) : (
         <Card>
-          {METHODS.filter(({ name }) => name !== 'wallet' || parley.account.hasWallet).map(one => (
+          {canUsePasskeys() && <Row icon="unlock" label={t('signIn.passkey')} arrow onClick={onPasskey} />}
+          {METHODS.map(one => (
             <Row icon={one.icon} label={t(`signIn.${one.name}`)} arrow onClick={() => setMethod(one)} />
           ))}
         </Card>
@@ -50,16 +59,4 @@ export function SignIn({ onBack }: { onBack: () => void }): JSX.Element {
 function MethodStep({ method, onBack }: { method: Method; onBack: () => void }): JSX.Element {
   useLayer(onBack);
   return <method.Screen onBack={onBack} />;
-}
-
-function FromWallet({ onBack }: { onBack: () => void }): JSX.Element {
-  const parley = useParley();
-  const [name, setName] = useState('');
-  return (
-    <Step icon="wallet" title={t('signIn.wallet')} text={t('signIn.wallet.text')} onBack={onBack}>
-      <Form action={t('welcome.continue')} onSubmit={() => parley.account.startWithWallet(name.trim())}>
-        <NameField value={name} onInput={setName} />
-      </Form>
-    </Step>
-  );
 }

@@ -7,18 +7,21 @@ import { FlagOf, FlagRow, Logo } from '../components/flag';
 import { Form } from '../components/form';
 import { Strip } from '../components/strip';
 import { openedLink } from '../links/opened-link';
-import { PasteField } from '../links/paste-field';
+import { PasteButton, PasteField } from '../links/paste-field';
 import { isHomeScreenApp } from '../notifications/install';
+import { useAction } from '../shared/action';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
+import { askPasskey, keepsPasskeys } from '../shared/passkey';
 import { Name } from '../shared/person';
 import { replace, route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 import { Encrypted, Step } from './frame';
 import { Join } from './join';
-import { NameField, useNewName } from './name-field';
+import { useNewcomer } from './newcomer';
+import { needsOtherBrowser, OtherBrowser } from './other-browser';
 
 const SignIn = lazy(async () => (await import('./sign-in')).SignIn);
 const FromDevice = lazy(async () => (await import('./from-device')).FromDevice);
@@ -30,10 +33,20 @@ export function Welcome(): JSX.Element {
   const link = openedLink(parley);
   const isPrivate = parley.access.value === 'private';
   const [signingIn, setSigningIn] = useState(false);
-  if (at.at === 'invited' && !isPrivate && !link) return <Invitation by={at.by} />;
+  const { problem, run } = useAction();
+  const askForPasskey = (): void =>
+    void run(() => askPasskey().then(passkey => passkey && parley.account.startWithPasskey(passkey)));
+  // The other ways are shown behind the browser's dialog, for those who close it.
+  const signIn = (): void => {
+    if (keepsPasskeys()) askForPasskey();
+    setSigningIn(true);
+  };
+  const inviter = at.at === 'invited' && !isPrivate && !link ? at.by : undefined;
+  if (!link && needsOtherBrowser()) return <OtherBrowser link={inviter && linkOf(inviter)} />;
+  if (inviter) return <Invitation by={inviter} />;
   if (at.at === 'joining') return <FromDevice link={at.link} onBack={() => replace({ at: 'list' })} />;
-  if (signingIn) return <SignIn onBack={() => setSigningIn(false)} />;
-  if (link) return <Join key={link.code} link={link} onSignIn={() => setSigningIn(true)} />;
+  if (signingIn) return <SignIn problem={problem} onPasskey={askForPasskey} onBack={() => setSigningIn(false)} />;
+  if (link) return <Join key={link.code} link={link} onSignIn={signIn} />;
   return (
     <Step
       key={isPrivate}
@@ -42,27 +55,18 @@ export function Welcome(): JSX.Element {
       text={isPrivate ? t('private.text') : at.at === 'operator' && t('welcome.operator')}
       footer={
         <>
-          <Button onClick={() => setSigningIn(true)}>{t('welcome.signIn')}</Button>
+          <Button onClick={signIn}>{t('welcome.signIn')}</Button>
           <Encrypted />
         </>
       }
     >
-      {isHomeScreenApp() && (
-        <Strip
-          icon="info"
-          actions={
-            <Button look="link" onClick={() => setSigningIn(true)}>
-              {t('welcome.bringAccount')}
-            </Button>
-          }
-        >
-          {t('welcome.fromSafari')}
-        </Strip>
-      )}
+      {isHomeScreenApp() && <PasteButton look={isPrivate ? 'main' : 'soft'} />}
       {isPrivate ? <PasteField /> : <NewAccount />}
     </Step>
   );
 }
+
+const linkOf = (inviter: Address): string => `${pageBase().href}#${inviter}`;
 
 /** An invitation may lead to a stranger's server, so this screen offers no way to enter an existing account. */
 function Invitation({ by }: { by: Address }): JSX.Element {
@@ -83,7 +87,7 @@ function Invitation({ by }: { by: Address }): JSX.Element {
       footer={
         <>
           <small>{t('welcome.pasteThere')}</small>
-          <Button compact icon="copy" onClick={() => void copyText(`${pageBase().href}#${by}`)}>
+          <Button compact icon="copy" onClick={() => void copyText(linkOf(by))}>
             {t('welcome.copyLink')}
           </Button>
           <Encrypted />
@@ -97,9 +101,9 @@ function Invitation({ by }: { by: Address }): JSX.Element {
 
 function NewAccount(): JSX.Element {
   const parley = useParley();
-  const [name, setName] = useNewName();
+  const newcomer = useNewcomer();
   const start = async (): Promise<void> => {
-    await parley.account.start(name.trim());
+    await parley.account.start(await newcomer.prepare());
     const at = route.peek();
     if (at.at === 'invited') startOver({ at: 'chat', chat: await parley.people.dialog(at.by) });
     else if (at.at !== 'operator') replace({ at: 'list' });
@@ -107,7 +111,7 @@ function NewAccount(): JSX.Element {
   return (
     <>
       <Form action={t('welcome.continue')} onSubmit={start}>
-        <NameField value={name} onInput={setName} />
+        {newcomer.fields}
         {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
       </Form>
       <p class="welcome-note quiet centered">{t('welcome.text')}</p>

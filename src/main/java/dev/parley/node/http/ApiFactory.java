@@ -320,7 +320,7 @@ final class ApiFactory {
     new PeerAdminApi(vertx, addresses, access).addTo(actions);
     new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
     new StorageApi(authenticator, operators, reader, network).addTo(actions);
-    new PagesApi(vertx, pages, redirectsLocalhost).addTo(actions);
+    new PagesApi(vertx, pages, redirectsLocalhost, node.url()).addTo(actions);
     new PeerUpgrades(entranceOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());

@@ -82,7 +82,7 @@ public final class WebClientVerticle extends VerticleBase {
         .executeBlocking(() -> Pages.load(pageCode))
         .compose(
             loaded -> {
-              new PagesApi(vertx, loaded, true).addTo(pages);
+              new PagesApi(vertx, loaded, true, null).addTo(pages);
               return server.listen(options.port(), HOST);
             });
   }

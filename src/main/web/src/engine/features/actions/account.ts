@@ -8,10 +8,9 @@ import type { KeyParts } from './keys';
 export class AccountActions implements Account {
   constructor(private readonly device: Host<KeyParts> & Pick<Account, 'lock' | 'unlock' | 'remove'>) {}
 
-  readonly hasWallet = 'ethereum' in globalThis;
-
-  readonly startWithWallet: Account['startWithWallet'] = async (...args) =>
-    (await this.keys()).startWithWallet(...args);
+  readonly startWithPasskey: Account['startWithPasskey'] = async (...args) =>
+    (await this.keys()).startWithPasskey(...args);
+  readonly wordsOfPasskey: Account['wordsOfPasskey'] = async (...args) => (await this.keys()).wordsOfPasskey(...args);
   readonly readCopy: Account['readCopy'] = async (...args) => (await this.keys()).readCopy(...args);
   readonly saveCopy: Account['saveCopy'] = async (...args) => (await this.keys()).saveCopy(...args);
   readonly proposePassphrase: Account['proposePassphrase'] = async (...args) =>
@@ -29,8 +28,15 @@ export class AccountActions implements Account {
     return new (await import('./keys')).KeyActions(this.device);
   }
 
+  readonly prepare: Account['prepare'] = async (...args) =>
+    (await import('../keys/new-account')).prepareAccount(this.device, ...args);
+
+  async isPrepared(): Promise<boolean> {
+    return (await this.device.store.tables.joining.read('current'))?.entropy !== undefined;
+  }
+
   async start(name: string): Promise<void> {
-    await (await import('../keys/new-account')).createAccount(this.device, { name: clean(name) });
+    await (await import('../keys/new-account')).createAccount(this.device, clean(name));
   }
 
   async rename(name: string): Promise<void> {

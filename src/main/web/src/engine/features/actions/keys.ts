@@ -1,9 +1,17 @@
 import type { ReadonlySignal } from '@preact/signals';
-import { type Copy, type DeviceOffer, type Me, Refusal, type Time, type UnsavedWords } from '../../../model';
+import {
+  type Copy,
+  type DeviceOffer,
+  type Me,
+  Refusal,
+  type Time,
+  type UnlockedPasskey,
+  type UnsavedWords,
+} from '../../../model';
 import { hex, unhex } from '../../base/bytes';
-import { activeUser, tolerate } from '../../base/errors';
+import { activeUser } from '../../base/errors';
 import { keyOf, NO_IDENTITY } from '../../protocol/identity';
-import { clean } from '../../protocol/names';
+
 import { addressOf } from '../../protocol/signing';
 import { originOf } from '../../protocol/urls';
 import type { Account as Stored, Transfer } from '../../store/documents';
@@ -15,12 +23,13 @@ import type { RestoreParts } from '../archive/index';
 import { Merge } from '../archive/merge';
 import { type Host, startAndPersist } from '../host';
 import { readCopy } from '../keys/copy';
+import { readBackup, writeBackup } from '../keys/linked-backup';
 import { parseCode } from '../keys/device-code';
 import { join, Offer } from '../keys/link';
-import { beginAccount, createAccount } from '../keys/new-account';
+import { backupOf, beginAccount } from '../keys/new-account';
 import { requireAccount } from '../keys/recover';
-import { askWallet } from '../keys/wallet';
-import { entropyOf, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
+
+import { entropyOf, entropyOfPasskey, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
 
 /** Far more than a key file has. A video that was picked by mistake is not read whole. */
 const MAX_KEY_FILE_BYTES = 64 * 1024;
@@ -47,13 +56,18 @@ export class KeyActions {
     if (originOf(this.device.base) === 'exposed') throw new Refusal({ code: 'exposed' });
   }
 
-  async startWithWallet(name: string): Promise<void> {
+  async startWithPasskey(passkey: UnlockedPasskey): Promise<void> {
     this.requireSafePage();
-    await createAccount(this.device, { wallet: true }, await askWallet());
-    const { identity, me, people, session } = activeUser(this.device.user.peek());
-    // A returning user already has a name.
-    await people.ask(session.self, 0).catch(tolerate(session.env));
-    if (!me.peek().name) await identity.rename(clean(name)).catch(tolerate(session.env));
+    const entropy = entropyOfPasskey(passkey.secret);
+    const key = await signingKey(entropy);
+    await requireAccount(this.device.env, this.device.base, key, 'passkey');
+    await beginAccount(this.device, { key, secret: secretOf(entropy) }, backupOf(entropy, passkey));
+  }
+
+  async wordsOfPasskey(passkey: UnlockedPasskey): Promise<string> {
+    const entropy = entropyOfPasskey(passkey.secret);
+    if (addressOf(await signingKey(entropy)) !== this.stored.address) throw new Refusal({ code: 'passkey_wrong' });
+    return wordsOf(entropy);
   }
 
   async readCopy(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
@@ -86,14 +100,15 @@ export class KeyActions {
   async confirmWords(words: string): Promise<void> {
     const entropy = entropyOf(words);
     const { address, secret } = this.stored;
-    const isOwn = addressOf(await signingKey(entropy)) === address || hex(secretOf(entropy)) === secret;
-    if (!isOwn) throw new Refusal({ code: 'wrong_words' });
+    const areFirst = addressOf(await signingKey(entropy)) === address;
+    if (!areFirst && hex(secretOf(entropy)) !== secret) throw new Refusal({ code: 'wrong_words' });
     // A join that was interrupted has left them here too.
     await this.device.store.tables.joining.change('current', old => old && { ...old, entropy: undefined });
     await activeUser(this.device.user.peek()).identity.change(old => ({
       ...old,
       ...(old.entropy === hex(entropy) && { entropy: undefined }),
       ...(old.secondEntropy === hex(entropy) && { secondEntropy: undefined }),
+      ...(areFirst && old.passkey && { passkey: { ...old.passkey, areWordsSaved: true } }),
     }));
   }
 
@@ -101,7 +116,7 @@ export class KeyActions {
     this.requireSafePage();
     const entropy = entropyOf(words);
     const key = await signingKey(entropy);
-    if (!anyway) await requireAccount(this.device.env, this.device.base, key);
+    if (!anyway) await requireAccount(this.device.env, this.device.base, key, 'words');
     await beginAccount(this.device, { key, secret: secretOf(entropy) });
   }
 
@@ -143,7 +158,14 @@ export class KeyActions {
     return Offer.start(new URL(api.url), api, purpose, async () => {
       await transfer.change(id, old => old ?? { ...newTransfer('old', history, this.device.env.now()), movesTo });
       const { key, secret } = this.stored;
-      return JSON.stringify({ key, secret, history, file_budget: settings.at('settings').peek()?.fileBudget });
+      const backup = purpose === 'link' && writeBackup(this.stored, this.device.base);
+      return JSON.stringify({
+        key,
+        secret,
+        history,
+        file_budget: settings.at('settings').peek()?.fileBudget,
+        ...backup,
+      });
     });
   }
 
@@ -153,6 +175,7 @@ export class KeyActions {
     const { key, secret, history, file_budget: fileBudget } = answer;
     const { store } = this.device;
     const address = addressOf(unhex(key));
+    const backup = readBackup(answer, this.device.base);
     // One transaction, so that a device never has the account without waiting for the history.
     const merged = await store.db.write(async write => {
       const merge = new Merge(store, write, address);
@@ -161,7 +184,7 @@ export class KeyActions {
       );
       // A lower limit would delete files as they arrive.
       if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
-      const fresh = { address, key, secret, wallet: false, madeHere: false, identityTs: 0 };
+      const fresh = { address, key, secret, madeHere: false, identityTs: 0, ...backup };
       const kept = (await merge.change('account', 'me', old => old ?? fresh))!.value;
       if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
       // The other page would delete a secret that this one lacks, or it is a thief's from before a key reset.

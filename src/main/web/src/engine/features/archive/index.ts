@@ -87,7 +87,7 @@ export async function openArchive(
         throw write.tx.error ?? e;
       });
       // The account is published last, because the engine starts as soon as it is there.
-      const fresh = { address, key, secret, wallet: false, madeHere: false, identityTs: 0 };
+      const fresh = { address, key, secret, madeHere: false, identityTs: 0 };
       await merge.change('account', 'me', old => old ?? fresh);
       return merge;
     });

@@ -18,7 +18,8 @@ export function moveIn({ tables: { transfer, account, outgoing, withdrawal } }: 
   if (!id || !me) return undefined;
   const step = (): Move['step'] => {
     if (transfer.ids.value.some(one => transfer.get(one)!.secret) || withdrawal.ids.value.length > 0) return 'copying';
-    if (me.entropy || me.secondEntropy || me.lockOut) return 'words';
+    // A passkey does not work at another address.
+    if (me.entropy || me.secondEntropy || me.passkey?.areWordsSaved === false || me.lockOut) return 'words';
     return outgoing.ids.value.length > 0 ? 'unsent' : 'ready';
   };
   return { id, to: transfer.get(id)!.movesTo!, step: step() };

@@ -219,8 +219,7 @@ export class Sharing {
 
   /** A new account has no other device, and nothing yet that a later one would need. */
   private isAlone(entries: readonly StoredEntry[]): boolean {
-    const { madeHere, wallet } = this.tables.account.at('me').peek()!;
-    return madeHere && !wallet && entries.length === 1;
+    return this.tables.account.at('me').peek()!.madeHere && entries.length === 1;
   }
 
   private async editAll(entries: readonly StoredEntry[], edit: (old: StoredEntry) => StoredEntry): Promise<void> {

@@ -1,10 +1,11 @@
 /** Stores the first keys of this browser. */
-import { Refusal } from '../../../model';
-import { hex } from '../../base/bytes';
+import { Refusal, type UnlockedPasskey } from '../../../model';
+import { base64, hex, unhex } from '../../base/bytes';
+import { requireFitting } from '../../protocol/profile-picture';
 import { addressOf } from '../../protocol/signing';
-import type { Account } from '../../store/documents';
+import type { Account, JoinAttempt } from '../../store/documents';
 import { type Host, startAndPersist } from '../host';
-import { newEntropy, secretOf, signingKey } from './words';
+import { entropyOfPasskey, newEntropy, secretOf, signingKey } from './words';
 
 /** Imported keys. */
 export interface Keys {
@@ -12,11 +13,33 @@ export interface Keys {
   readonly secret?: Uint8Array | undefined;
 }
 
-/** Makes both keys from recovery words, and keeps these until the user has written them down. */
-export async function createAccount(device: Host, about: Partial<Account>, chosen?: Uint8Array): Promise<void> {
-  const entropy = chosen ?? newEntropy(device.env.random);
+/** See `Account.prepare`. */
+export async function prepareAccount(device: Host, passkey?: UnlockedPasskey, picture?: Uint8Array): Promise<void> {
+  requireFitting(picture);
+  const keys = passkey
+    ? { entropy: hex(entropyOfPasskey(passkey.secret)), passkey: { id: passkey.id, isBackedUp: passkey.isBackedUp } }
+    : { entropy: hex(newEntropy(device.env.random)) };
+  await device.store.tables.joining.change('current', old => ({
+    ...old,
+    ...(!old?.entropy && keys),
+    picture: picture && base64(picture),
+  }));
+}
+
+/** Makes both keys from the recovery words that were prepared, or else from new ones. */
+export async function createAccount(device: Host, name: string): Promise<void> {
+  const { entropy: prepared, passkey, picture } = (await device.store.tables.joining.read('current')) ?? {};
+  const entropy = prepared ? unhex(prepared) : newEntropy(device.env.random);
   const keys = { key: await signingKey(entropy), secret: secretOf(entropy) };
-  await beginAccount(device, keys, { entropy: hex(entropy), madeHere: true, ...about });
+  await beginAccount(device, keys, { ...backupOf(entropy, passkey), madeHere: true, name, picture });
+}
+
+/** What an account keeps of its words. It needs none if a passkey has them, and outlives this device. */
+export function backupOf(entropy: Uint8Array, passkey: JoinAttempt['passkey']): Pick<Account, 'entropy' | 'passkey'> {
+  return {
+    ...(!passkey?.isBackedUp && { entropy: hex(entropy) }),
+    ...(passkey && { passkey: { id: passkey.id, areWordsSaved: false } }),
+  };
 }
 
 /** Stores the keys and starts their user, unless another tab was faster. */
@@ -25,7 +48,7 @@ export async function beginAccount(device: Host, { key, secret }: Keys, about: P
   const account: Account = {
     address,
     key: hex(key),
-    wallet: false,
+
     madeHere: false,
     secret: secret && hex(secret),
     identityTs: 0,
@@ -33,5 +56,7 @@ export async function beginAccount(device: Host, { key, secret }: Keys, about: P
   };
   const kept = await device.store.tables.account.change('me', old => old ?? account);
   if (kept!.address !== address && !about.madeHere) throw new Refusal({ code: 'other_user', address: kept!.address });
+  // No words may stay behind in what was prepared.
+  await device.store.tables.joining.change('current', old => old && { link: old.link, offer: old.offer });
   await startAndPersist(device);
 }

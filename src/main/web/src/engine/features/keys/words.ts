@@ -14,9 +14,13 @@ const HARDENED = 0x8000_0000;
 /** The derivation path of the first key in Ethereum wallets: m/44'/60'/0'/0/0. */
 const PATH = [44 + HARDENED, 60 + HARDENED, HARDENED, 0, 0];
 
-export const ENTROPY_BYTES = 16;
+const ENTROPY_BYTES = 16;
 
 export const newEntropy = (random: Random): Uint8Array => random(ENTROPY_BYTES);
+
+/** @param secret the result of the passkey's PRF */
+export const entropyOfPasskey = (secret: Uint8Array): Uint8Array =>
+  derive(new Uint8Array(), secret, 'passkey entropy', [], ENTROPY_BYTES);
 
 export const wordsOf = (entropy: Uint8Array): string => entropyToMnemonic(entropy, wordlist);
 

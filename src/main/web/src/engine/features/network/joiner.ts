@@ -84,7 +84,7 @@ export class Joiner {
         leadsTo: to.kind === 'network' ? ofNetwork : to.kind,
         title: to.title,
         members: to.members,
-        ...(group && { chat: group.chat_id }),
+        ...(group && { chat: group.chat_id, network: network?.title ?? this.user?.network.roster?.name }),
         ...(maker && { inviter: maker }),
         joined: known !== undefined && !to.for_nodes,
         ...(this.replacesUser(replaces) && { replacesAccount: true }),
@@ -146,7 +146,7 @@ export class Joiner {
   private async enter(asLink: Api, offer: Offer, name: string): Promise<void> {
     const { user, tables } = this;
     const attempt = await tables.joining.change('current', old => ({
-      ...(!user && { entropy: old?.entropy ?? hex(newEntropy(this.device.env.random)) }),
+      ...(!user && { ...old, entropy: old?.entropy ?? hex(newEntropy(this.device.env.random)) }),
       link: asLink.signer.address,
       offer,
     }));
@@ -159,13 +159,14 @@ export class Joiner {
       await postJoin(api, asLink, offer);
     } catch (e) {
       // The key stays for the next link: the roster may have taken it before the group refused it.
-      if (hasEnded(e) || isUnknown(e)) await tables.joining.change('current', old => ({ entropy: old?.entropy }));
+      if (hasEnded(e) || isUnknown(e))
+        await tables.joining.change('current', old => ({ ...old, link: undefined, offer: undefined }));
       throw e;
     }
     if (offer.network?.approval && tables.chat.ids.peek().length === 0 && !user?.network.roster)
       await tables.network.change('current', old => ({ ...old, asked: offer.network!.title }));
     if (plan) await lockOut.useNewKey(this.device.store, plan).then(() => this.device.start());
-    if (!user) await createAccount(this.device, { name: clean(name) }, entropy);
+    if (!user) await createAccount(this.device, clean(name));
   }
 
   /** Accepts the group or the dialog that the link leads to. One to the network leads to the groups for everyone. */

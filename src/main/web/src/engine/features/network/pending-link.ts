@@ -1,4 +1,4 @@
-/** The link that the page was opened with. Its code is a secret, so it leaves the address bar and the history at once. */
+/** The link that the page was opened with. */
 import { type Signal, signal } from '@preact/signals';
 
 /** The code of a link in a text. A damaged code is one too: the user is told about it later. */
@@ -7,33 +7,15 @@ export const codeIn = (text: string): string | undefined => text.match(/#join=([
 export class PendingLink {
   readonly code: Signal<string | undefined> = signal(undefined);
 
-  /** @param key under which the tab's session storage keeps the code for a reload */
-  constructor(private readonly key: string) {
+  constructor() {
     if (!globalThis.document) return;
-    try {
-      this.code.value = sessionStorage.getItem(key) ?? undefined;
-    } catch {
-      // See `set`.
-    }
-    this.take(location.href);
+    this.code.value = codeIn(location.href);
+    // Back may lead to an entry of the history that still has a used link. Only a newly opened entry has no state.
+    let isNew = true;
+    addEventListener('popstate', ({ state }) => (isNew = state === null));
     // The router may have changed the address already, when the browser reported the new entry of its history.
-    addEventListener('hashchange', ({ newURL }) => this.take(newURL));
-  }
-
-  private take(url: string): void {
-    const code = codeIn(url);
-    if (!code) return;
-    history.replaceState(history.state, '', location.pathname);
-    this.set(code);
-  }
-
-  set(code: string | undefined): void {
-    this.code.value = code;
-    try {
-      if (code) sessionStorage.setItem(this.key, code);
-      else sessionStorage.removeItem(this.key);
-    } catch {
-      // Without this storage, the user has to open the link again after a reload.
-    }
+    addEventListener('hashchange', ({ newURL }) => {
+      if (isNew) this.code.value = codeIn(newURL) ?? this.code.peek();
+    });
   }
 }

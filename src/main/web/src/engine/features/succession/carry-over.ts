@@ -24,7 +24,7 @@ export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan
       address: addressOf(key),
       key: hex(key),
       entropy,
-      wallet: false,
+
       madeHere: true,
       secret: hex(secretOf(unhex(entropy))),
       identityTs: 0,

@@ -2,6 +2,7 @@ package dev.parley.node.http.monitor;
 
 import dev.parley.node.bus.Addresses;
 import dev.parley.protocol.NodeId;
+import java.net.URI;
 import java.util.Map;
 
 /**
@@ -10,8 +11,13 @@ import java.util.Map;
  * @param id the peer id for which requests are signed
  * @param version the version of the software
  * @param listening ports of other servers in the process by name, for {@code /health/ready}
+ * @param url where others reach the node; null if the operator has not said it
  */
-public record NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
+public record NodeDescription(NodeId id, String version, Map<String, Integer> listening, URI url) {
+
+  public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
+    this(id, version, listening, null);
+  }
 
   /** The event bus addresses of the writer, the reader and the network. */
   public Addresses addresses() {

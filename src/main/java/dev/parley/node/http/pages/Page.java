@@ -70,6 +70,12 @@ public final class Page {
     return new Page(contentType, FILE_POLICY, FOR_A_YEAR, content);
   }
 
+  /** A copy of this page with a piece of its text replaced. */
+  Page replacing(String text, String replacement) {
+    String changed = plain.toString(StandardCharsets.UTF_8).replace(text, replacement);
+    return new Page(contentType, policy, caching, changed.getBytes(StandardCharsets.UTF_8));
+  }
+
   /** Sets the headers of the response, and returns its body; null if the client has the page. */
   public Buffer respondTo(RoutingContext routing) {
     HttpServerResponse response = routing.response();

@@ -7,6 +7,7 @@ import dev.parley.node.http.server.HttpCall;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import java.net.URI;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -14,8 +15,9 @@ import java.util.function.Consumer;
  * Serves the pages for browsers.
  *
  * @param isLocal whether browsers of this machine reach the node without a proxy
+ * @param url where others reach the node; null if that is not known
  */
-public record PagesApi(Vertx vertx, Pages pages, boolean isLocal) {
+public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, URI url) {
 
   private static final String LOCALHOST = "localhost";
 
@@ -66,7 +68,9 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal) {
           if (page == null) {
             throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such page");
           }
-          Buffer content = page.respondTo(call.routing());
+          boolean isPreview =
+              path.equals("/") && url != null && PreviewCard.isWanted(call.request());
+          Buffer content = (isPreview ? PreviewCard.of(page, url) : page).respondTo(call.routing());
           call.end(content == null ? 304 : 200, content);
         });
   }

@@ -1,0 +1,39 @@
+/** In a private network the app has that network's name: above the list, in the tab, and when it is installed. */
+import { effect, signal } from '@preact/signals';
+import { keepFilesAtHand } from '../engine/browser/offline';
+import type { Parley } from '../model';
+import { isIphone } from './notifications/install';
+
+/** The name of the network that a newcomer is invited to. */
+export const invitedTo = signal<string | undefined>(undefined);
+
+/** What stands before the name in the tab's title. */
+export const titlePrefix = signal('');
+
+export const appName = ({ network }: Parley): string => network.value?.name || invitedTo.value || 'Parley';
+
+/**
+ * Call it when the address is as an installed app should open it. An iPhone's manifest has no `start_url`, so that the
+ * app opens an invite link too, and no name, so that the title counts. The HTML names no manifest, because Safari may
+ * keep the first one that it sees.
+ */
+export function followAppName(parley: Parley): void {
+  const manifest = Object.assign(document.createElement('link'), { rel: 'manifest' });
+  const title = Object.assign(document.createElement('meta'), { name: 'apple-mobile-web-app-title' });
+  const workers: ServiceWorkerContainer | undefined = navigator.serviceWorker;
+  const hasWorker = signal(Boolean(workers?.controller));
+  workers?.addEventListener('controllerchange', () => (hasWorker.value = true));
+  effect(() => {
+    title.content = appName(parley);
+    document.title = titlePrefix.value + appName(parley);
+  });
+  effect(() => {
+    // The server tells strangers no name, so the service worker puts it into the manifest.
+    const name = parley.network.value?.name;
+    if (name) keepFilesAtHand();
+    const query = name && hasWorker.value ? `?${new URLSearchParams({ name })}` : '';
+    const href = isIphone() ? 'client/iphone.webmanifest' : `client/manifest.webmanifest${query}`;
+    if (manifest.getAttribute('href') !== href) manifest.setAttribute('href', href);
+  });
+  document.head.append(title, manifest);
+}

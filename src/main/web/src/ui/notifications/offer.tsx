@@ -1,0 +1,22 @@
+import type { JSX } from 'preact';
+import { isCreatingAccount, openedLink } from '../links/opened-link';
+import { isOutside } from '../network/membership';
+import { useParley } from '../shared/context';
+import { route } from '../shared/route';
+import { needsHomeScreen } from './install';
+import { OfferSheet } from './offer-sheet';
+import { canNotify } from './permission';
+
+/** Offers notifications once on each device, as soon as the server has let the user in. */
+export function NotificationOffer(): JSX.Element | null {
+  const parley = useParley();
+  const { notify, notificationsOffered } = parley.settings.value;
+  if (notify || notificationsOffered) return null;
+  if (parley.connection.value.state !== 'live' || isOutside(parley)) return null;
+  if (openedLink(parley) || isCreatingAccount.value) return null;
+  if (needsHomeScreen() || !canNotify() || Notification.permission === 'denied') return null;
+  const at = route.value;
+  // A change of the route closes every sheet. That is no answer, so this one opens again.
+  const close = (): void => queueMicrotask(() => route.peek() === at && parley.change({ notificationsOffered: true }));
+  return <OfferSheet key={at} onClose={close} />;
+}

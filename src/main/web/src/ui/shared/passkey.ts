@@ -1,0 +1,123 @@
+/**
+ * Passkeys, of which only the PRF is used: a secret that the passkey computes for this host. No server checks a
+ * signature. Safari allows these calls only at the start of a tap's handler, so this file is in the first bundle.
+ */
+import { base64, unbase64, utf8 } from '../../engine/base/bytes';
+import { Refusal, type UnlockedPasskey } from '../../model';
+
+/** Changing a letter changes everybody's keys. */
+const WITH_PRF = { prf: { eval: { first: new Uint8Array(utf8('parley/passkey/1')) } } };
+
+/** In the authenticator's data: the index of the flags, and the flag "backup state". */
+const FLAGS = 32;
+const BACKED_UP = 0x10;
+
+/** Ed25519, ES256 and RS256. */
+const ALGORITHMS = [-8, -7, -257];
+
+/** Plain HTTP and web views have no passkeys, and an IP address cannot own one. */
+export const canUsePasskeys = (): boolean => 'PublicKeyCredential' in window && !/^[\d.]+$|^\[/.test(location.hostname);
+
+let isBuiltIn = false;
+if (canUsePasskeys())
+  PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable().then(
+    answer => (isBuiltIn = answer),
+    () => undefined,
+  );
+
+/** Whether this device keeps passkeys itself. Otherwise the browser would ask for a phone or a security key. */
+export const keepsPasskeys = (): boolean => isBuiltIn;
+
+let running = new AbortController();
+
+/** A browser takes one request at a time. */
+function nextRequest(): AbortController {
+  running.abort();
+  return (running = new AbortController());
+}
+
+const random = (): Uint8Array<ArrayBuffer> => crypto.getRandomValues(new Uint8Array(32));
+
+/** Browsers do not tell a failure from a user who cancels. */
+const answerTo = (request: Promise<Credential | null>): Promise<PublicKeyCredential | null> =>
+  request.then(
+    credential => credential as PublicKeyCredential | null,
+    () => null,
+  );
+
+const idOf = ({ rawId }: PublicKeyCredential): string => base64(new Uint8Array(rawId));
+
+/** Undefined if the answer has no secret. */
+function unlocked(credential: PublicKeyCredential): UnlockedPasskey | undefined {
+  const result = credential.getClientExtensionResults().prf?.results?.first;
+  // Some password managers answer with an array instead of a buffer.
+  const secret = new Uint8Array((result ?? []) as ArrayBuffer);
+  if (secret.length !== 32) return undefined;
+  const response = credential.response as AuthenticatorAssertionResponse | AuthenticatorAttestationResponse;
+  const data = 'getAuthenticatorData' in response ? response.getAuthenticatorData() : response.authenticatorData;
+  return { id: idOf(credential), secret, isBackedUp: (new Uint8Array(data)[FLAGS]! & BACKED_UP) !== 0 };
+}
+
+function get(id?: string, mediation?: 'conditional', { signal } = nextRequest()): Promise<PublicKeyCredential | null> {
+  const publicKey: PublicKeyCredentialRequestOptions = {
+    rpId: location.hostname,
+    challenge: random(),
+    allowCredentials: id ? [{ type: 'public-key', id: new Uint8Array(unbase64(id)) }] : [],
+    userVerification: 'required',
+    extensions: WITH_PRF,
+  };
+  return answerTo(navigator.credentials.get({ publicKey, mediation, signal }));
+}
+
+/** Makes the passkey of a new account. Undefined after any failure, and if the user cancels. */
+export async function createPasskey(name: string, appName: string): Promise<UnlockedPasskey | undefined> {
+  if (!isBuiltIn) return undefined;
+  const rpId = location.hostname;
+  const publicKey: PublicKeyCredentialCreationOptions = {
+    rp: { id: rpId, name: appName },
+    // A passkey with the same user id would be overwritten, and its account lost.
+    user: { id: random(), name, displayName: name },
+    challenge: random(),
+    pubKeyCredParams: ALGORITHMS.map(alg => ({ type: 'public-key', alg })),
+    authenticatorSelection: {
+      authenticatorAttachment: 'platform',
+      residentKey: 'required',
+      userVerification: 'required',
+    },
+    extensions: WITH_PRF,
+  };
+  const created = await answerTo(navigator.credentials.create({ publicKey, signal: nextRequest().signal }));
+  if (!created) return undefined;
+  try {
+    const hasPrf = created.getClientExtensionResults().prf?.enabled !== false;
+    const answer = unlocked(created) ? created : hasPrf && (await get(idOf(created)));
+    if (answer && unlocked(answer)) return unlocked(answer);
+    // It opens nothing, so the browser should not offer it later.
+    await (PublicKeyCredential as Signals).signalUnknownCredential?.({ rpId, credentialId: created.id });
+  } catch {
+    // Password managers replace these objects with their own, which may lack parts.
+  }
+  return undefined;
+}
+
+interface Signals {
+  signalUnknownCredential?(passkey: { rpId: string; credentialId: string }): Promise<void>;
+}
+
+function requireSecret(credential: PublicKeyCredential | null, id?: string): UnlockedPasskey | undefined {
+  const passkey = credential ? unlocked(credential) : undefined;
+  if (credential && !passkey) throw new Refusal({ code: id ? 'passkey_wrong' : 'passkey_no_account' });
+  return passkey;
+}
+
+/** Asks for the passkey with this id, or lets the user choose one. Undefined if the user cancels. */
+export const askPasskey = async (id?: string): Promise<UnlockedPasskey | undefined> => requireSecret(await get(id), id);
+
+/** Lets the browser suggest passkeys at a field. Resolves when the user has chosen one, or `end` is aborted. */
+export async function suggestPasskeys(end: AbortSignal): Promise<UnlockedPasskey | undefined> {
+  if (!canUsePasskeys()) return undefined;
+  const request = nextRequest();
+  end.addEventListener('abort', () => request.abort());
+  const canSuggest = await PublicKeyCredential.isConditionalMediationAvailable?.().catch(() => false);
+  return canSuggest ? requireSecret(await get(undefined, 'conditional', request)) : undefined;
+}

@@ -1,0 +1,121 @@
+/** What somebody enters for a new account: a name, and perhaps a photo. */
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { UnlockedPasskey } from '../../model';
+import { appName } from '../app-name';
+import { Button } from '../components/button';
+import { Field } from '../components/field';
+import { Icon } from '../components/icon';
+import { showToast } from '../components/toast';
+import { useObjectUrl } from '../files/use-object-url';
+import { useParley } from '../shared/context';
+import { describeProblem } from '../shared/descriptions';
+import { problemOf, reportUnexpected } from '../shared/errors';
+import { createPasskey, suggestPasskeys } from '../shared/passkey';
+import { t } from '../shared/texts';
+
+/** Loads the rest of the page while the user is busy with a form. A failure is shown when the script is needed. */
+export function usePreload(isBusy = true): void {
+  useEffect(() => void (isBusy && import('../main-layout').catch(reportUnexpected)), [isBusy]);
+}
+
+interface Newcomer {
+  readonly fields: JSX.Element;
+  /** Chooses the account's keys, and returns its name. It may make a passkey, so call it first in a tap's handler. */
+  prepare(): Promise<string>;
+}
+
+export function useNewcomer(): Newcomer {
+  const parley = useParley();
+  const [name, setName] = useState('');
+  const [photo, setPhoto] = useState<Blob>();
+  /** Set once the keys are chosen, so that another attempt makes no second passkey. */
+  const passkey = useRef<Promise<UnlockedPasskey | undefined> | null>(null);
+  usePreload(name !== '');
+  useEffect(() => {
+    parley.account.isPrepared().then(isPrepared => {
+      if (isPrepared) passkey.current ??= Promise.resolve(undefined);
+    }, reportUnexpected);
+  }, []);
+  return {
+    fields: (
+      <div class="newcomer">
+        <PhotoField photo={photo} onChange={setPhoto} />
+        <NameField value={name} onInput={setName} />
+      </div>
+    ),
+    async prepare() {
+      const made = await (passkey.current ??= createPasskey(name.trim(), appName(parley)));
+      await parley.account.prepare(made, photo && new Uint8Array(await photo.arrayBuffer()));
+      return name.trim();
+    },
+  };
+}
+
+/** Somebody who has an account here is offered its passkey, and signs in with it. */
+function NameField(props: { value: string; onInput: (name: string) => void }): JSX.Element {
+  const { account } = useParley();
+  useEffect(() => {
+    const end = new AbortController();
+    suggestPasskeys(end.signal)
+      .then(passkey => passkey && account.startWithPasskey(passkey))
+      .catch(error => showToast(describeProblem(problemOf(error))));
+    return () => end.abort();
+  }, []);
+  return (
+    <Field
+      label={t('welcome.name')}
+      required
+      autofocus
+      maxLength={64}
+      autocomplete="username webauthn"
+      enterkeyhint="go"
+      value={props.value}
+      // A name of spaces alone would count as filled in.
+      onInput={name => props.onInput(name.trimStart())}
+    />
+  );
+}
+
+/** It takes the middle of the photo. The settings can crop it otherwise. */
+function PhotoField({ photo, onChange }: { photo?: Blob; onChange: (photo: Blob) => void }): JSX.Element {
+  const input = useRef<HTMLInputElement>(null);
+  const take = async (file: File): Promise<void> => {
+    const { openPhoto, shrink } = await import('../profile/square');
+    const whole = await openPhoto(file);
+    onChange(new Blob([new Uint8Array(await shrink(whole, { x: whole.width / 2, y: whole.height / 2, zoom: 1 }))]));
+  };
+  const explain = (error: unknown): void => {
+    const problem = problemOf(error);
+    showToast(problem.code === 'file_unreadable' ? t('photo.unusable') : describeProblem(problem));
+  };
+  return (
+    <>
+      <Button look="soft" aria-label={t(photo ? 'photo.change' : 'photo.add')} onClick={() => input.current!.click()}>
+        {photo ? (
+          <Preview photo={photo} />
+        ) : (
+          <>
+            <Icon name="camera" />
+            {t('welcome.photo')}
+          </>
+        )}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        accept="image/*"
+        hidden
+        onChange={({ currentTarget }) => {
+          const file = currentTarget.files?.[0];
+          if (file) take(file).catch(explain);
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}
+
+function Preview({ photo }: { photo: Blob }): JSX.Element {
+  return <img src={useObjectUrl(photo)} alt="" />;
+}

@@ -1,0 +1,60 @@
+/** An account lives in the browser in which it was made. So a newcomer is first led to the one that will keep it. */
+import { signal } from '@preact/signals';
+import type { ComponentProps, JSX } from 'preact';
+import { pageBase } from '../../base-url';
+import { Button } from '../components/button';
+import { Logo } from '../components/flag';
+import { isInOtherApp, needsHomeScreen } from '../notifications/install';
+import { InstallSteps } from '../notifications/install-steps';
+import { copyText } from '../shared/clipboard';
+import { t } from '../shared/texts';
+import { Step } from './frame';
+
+const staysHere = signal(false);
+
+/** It is reactive. */
+export const needsOtherBrowser = (): boolean => !staysHere.value && (isInOtherApp() || needsHomeScreen());
+
+interface Props {
+  /** The invite link, for the user to take along. */
+  link?: string;
+  /** Where it leads. */
+  heading?: ComponentProps<typeof Step>;
+}
+
+export function OtherBrowser({ link, heading }: Props): JSX.Element {
+  const leavesApp = isInOtherApp();
+  const title = t(leavesApp ? 'browser.title' : 'install.title');
+  const text = t(leavesApp ? 'browser.text' : 'install.why');
+  const footer = (
+    <Button compact onClick={() => (staysHere.value = true)}>
+      {t('browser.stay')}
+    </Button>
+  );
+  return (
+    <Step
+      picture={<Logo size={80} />}
+      title={title}
+      {...heading}
+      text={heading ? !leavesApp && t('install.first') : text}
+      footer={footer}
+    >
+      {heading && leavesApp && (
+        <div class="stack centered">
+          <h2>{title}</h2>
+          <p class="quiet">{text}</p>
+        </div>
+      )}
+      {!leavesApp && <InstallSteps afterwards={link && t('install.paste')} />}
+      {(leavesApp || link) && (
+        <Button
+          look={leavesApp ? 'main' : 'soft'}
+          icon="copy"
+          onClick={() => void copyText(link ?? pageBase().href, t('invite.copied'))}
+        >
+          {t('welcome.copyLink')}
+        </Button>
+      )}
+    </Step>
+  );
+}

@@ -1,0 +1,243 @@
+// From an invite link into the club, with Chromium's virtual authenticator in place of a phone's sensor.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer, get, request } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { after, afterEach, before, test } from 'node:test';
+import { Node, privateNetwork, terminalUser } from '../nodes.mjs';
+import { until } from '../wait.mjs';
+import { launch } from './browser.mjs';
+import { asInstalled, INSTAGRAM, IPHONE } from './phones.mjs';
+
+import { photo } from './test-media.mjs';
+import { addressOf, chatRow, confirm, openAdvanced, openPage, press, start } from './user.mjs';
+
+const [node] = await privateNetwork(new Node('first', { PARLEY_NETWORK_NAME: 'Riverside' }));
+
+/** An IP address cannot have passkeys, and the node redirects localhost to one. So this server hides that name. */
+const proxy = createServer((incoming, answer) => {
+  const { host: _, ...headers } = incoming.headers;
+  const outgoing = request(node.plainUrl + incoming.url, { method: incoming.method, headers }, response =>
+    response.pipe(answer.writeHead(response.statusCode, response.headers)),
+  );
+  incoming.pipe(outgoing.on('error', () => answer.destroy()));
+  answer.on('close', () => outgoing.destroy());
+});
+await once(proxy.listen(0, '127.0.0.1'), 'listening');
+const home = `http://localhost:${proxy.address().port}/`;
+
+let browser, link;
+before(async () => {
+  const ada = await terminalUser(node);
+  await ada.chat('join', node.firstLink, '--name', 'Ada');
+  const [group] = /[0-9a-f]{64}/.exec(await ada.chat('group', 'create', 'Juniors'));
+  link = home + /#join=[\w-]+/.exec(await ada.chat('group', 'link', group))[0];
+  browser = await launch({ full: true });
+});
+afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
+after(async () => {
+  await browser?.close();
+  proxy.close();
+});
+
+const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
+const inJuniors = page => page.locator('.chat-header h1', { hasText: 'Juniors' }).waitFor();
+const openPhone = (address, options) => openPage(browser, address, { phone: true, ...options });
+
+const manifestOf = page =>
+  page.evaluate(async () => (await fetch(document.querySelector('link[rel=manifest]').href)).json());
+
+/** A phone that keeps passkeys. `taps` counts the presses in the page and on the sensor. */
+async function phoneWithPasskeys({ hasPrf = true, permissions } = {}) {
+  // A profile that is not on disk cannot subscribe to pushes.
+  const expectedErrors = /^Failed to load resource|Push API in incognito mode/;
+  const page = await openPhone('about:blank', { permissions, expectedErrors });
+  const session = await page.context().newCDPSession(page);
+  await session.send('WebAuthn.enable');
+  const { authenticatorId } = await session.send('WebAuthn.addVirtualAuthenticator', {
+    options: {
+      protocol: 'ctap2',
+      ctap2Version: 'ctap2_1',
+      transport: 'internal',
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+      defaultBackupEligibility: true,
+      defaultBackupState: true,
+      hasPrf,
+    },
+  });
+  const phone = {
+    page,
+    taps: 0,
+    passkeys: async () => (await session.send('WebAuthn.getCredentials', { authenticatorId })).credentials,
+    /** Plays another browser with the same keychain. A copied passkey would lose its PRF. */
+    async openAnew(address) {
+      await page.goto('about:blank');
+      await session.send('Storage.clearDataForOrigin', { origin: new URL(home).origin, storageTypes: 'all' });
+      phone.taps = 0;
+      await page.goto(address);
+    },
+  };
+  for (const event of ['credentialAdded', 'credentialAsserted']) session.on(`WebAuthn.${event}`, () => phone.taps++);
+  await page.exposeFunction('tapped', () => phone.taps++);
+  await page.addInitScript(() => {
+    addEventListener('pointerdown', () => window.tapped());
+    // The virtual authenticator accepts a suggestion at once, as no user does.
+    if (window.PublicKeyCredential && location.search !== '?suggest')
+      PublicKeyCredential.isConditionalMediationAvailable = async () => false;
+  });
+  return phone;
+}
+
+async function join(page, name) {
+  await page.getByLabel('Your name').fill(name);
+  await press(page, /^Join/);
+  await inJuniors(page);
+}
+
+async function wordsShown(page) {
+  await press(page, /^Recovery words/);
+  await press(page, 'Show words');
+  await page.locator('.word-list').waitFor();
+  return page.locator('.word-list .name').allTextContents();
+}
+
+test('a newcomer is in the group with notifications on after three taps, and a second browser needs two', async () => {
+  const phone = await phoneWithPasskeys({ permissions: ['notifications'] });
+  const { page } = phone;
+  await page.goto(link);
+  await page.getByText(/A group in .Riverside/).waitFor();
+  await join(page, 'Mara');
+  await confirm(page, 'Turn on notifications');
+  // A real browser asks for its permission too, which is a fourth.
+  assert.equal(phone.taps, 3);
+  assert.equal(page.url(), home);
+  assert.match(await page.title(), /Riverside$/);
+  await until(async () => (await manifestOf(page)).name === 'Riverside', 'the name in the manifest');
+  await press(page, 'Back');
+  await heading(page, 'Riverside');
+  const address = await addressOf(page);
+  assert.equal(await page.getByText('Not saved').count(), 0);
+  assert.equal((await wordsShown(page)).length, 12);
+
+  await phone.openAnew(link);
+  await page.evaluate(() => {
+    const EMPTY = /Welcome to|Invite someone|No messages yet|No chats yet|already a member\./;
+    const look = () => (window.flashed ??= EMPTY.exec(document.body.textContent)?.[0]);
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
+  });
+  await press(page, 'I’m already a member');
+  await inJuniors(page);
+  await page.getByRole('dialog', { name: 'Know when someone writes' }).waitFor();
+  assert.deepEqual([phone.taps, await page.evaluate(() => window.flashed)], [2, undefined]);
+  await confirm(page, 'Not now');
+  await press(page, 'Back');
+  assert.equal(await addressOf(page), address);
+
+  await phone.openAnew(link.replace('#', '?suggest#'));
+  await inJuniors(page);
+  assert.equal((await phone.passkeys()).length, 1);
+});
+
+test('a join that fails makes one passkey, which opens no account before the join has succeeded', async () => {
+  const phone = await phoneWithPasskeys();
+  const { page } = phone;
+  await page.route('**/join', route => route.fulfill({ status: 400, json: { code: 'bad_request' } }));
+  await page.goto(link);
+  for (const name of ['Nils', 'Nils Berg']) {
+    await page.getByLabel('Your name').fill(name);
+    await press(page, /^Join/);
+    await page.getByRole('alert').filter({ hasText: /./ }).waitFor();
+    await page.reload();
+  }
+  assert.equal((await phone.passkeys()).length, 1);
+
+  await phone.openAnew(home);
+  await heading(page, 'This is a private network');
+  await press(page, 'I’m already a member');
+  await page.getByText('This passkey opens no account here.').waitFor();
+  await page.reload();
+  await heading(page, 'This is a private network');
+});
+
+test('without a PRF the newcomer gets words, and the chosen photo is published', async () => {
+  const { page } = await phoneWithPasskeys({ hasPrf: false });
+  await page.goto(link);
+  await page.locator('input[type=file]').setInputFiles(await photo(page, 400, 300));
+  await page.getByRole('button', { name: 'Change photo' }).waitFor();
+  await join(page, 'Olga');
+
+  await press(page, 'Back');
+  await press(page, 'Settings');
+  await page.getByRole('button', { name: 'Change photo' }).waitFor();
+  await page.getByText('Not saved').waitFor();
+  assert.equal((await wordsShown(page)).length, 12);
+});
+
+test('another app’s browser and an iPhone’s make no account unless the user insists, and keep the link', async () => {
+  for (const [userAgent, advice] of [
+    [INSTAGRAM, 'Open in your browser'],
+    [IPHONE, 'First add the app to your Home Screen'],
+  ]) {
+    const page = await openPhone(link, { userAgent });
+    await page.getByText(advice).waitFor();
+    await press(page, 'Copy link');
+    await page.getByText('Link copied').waitFor();
+    assert.deepEqual([page.url(), await page.evaluate(() => navigator.clipboard.readText())], [link, link]);
+    assert.equal(await page.getByLabel('Your name').count(), 0);
+    assert.equal('start_url' in (await manifestOf(page)), userAgent !== IPHONE);
+    await page.locator('meta[name=apple-mobile-web-app-title][content=Riverside]').waitFor({ state: 'attached' });
+
+    await press(page, 'Continue here');
+    await page.getByLabel('Your name').waitFor();
+  }
+});
+
+async function installedApp(address) {
+  const page = await openPhone('about:blank', { userAgent: IPHONE });
+  await page.addInitScript(asInstalled);
+  const restart = async () => {
+    await page.goto('about:blank');
+    await page.goto(address);
+  };
+  await restart();
+  return { page, restart };
+}
+
+test('an iPhone’s app opens its link once, and ignores it at later starts, also after a logout', async () => {
+  const { page, restart } = await installedApp(link);
+  await start(page, 'Pia');
+  await inJuniors(page);
+
+  await restart();
+  await chatRow(page, 'Juniors').waitFor();
+  assert.equal(page.url(), home);
+
+  await openAdvanced(page);
+  await press(page, 'Log out on this device');
+  await press(page, 'Delete and log out');
+  await heading(page, 'You’re logged out');
+  await until(() => page.evaluate(async () => (await indexedDB.databases()).length === 0), 'the deletion');
+  await restart();
+  await heading(page, 'This is a private network');
+});
+
+test('an iPhone’s app that has lost the link takes it from the clipboard', async () => {
+  const { page } = await installedApp(home);
+  await page.evaluate(link => navigator.clipboard.writeText(link), link);
+  await press(page, 'Paste copied link');
+  await heading(page, 'Juniors');
+});
+
+test('a messenger gets the absolute URL of the icon for its card, and nobody the name of the club', async () => {
+  const settings = { PARLEY_HTTP_URL: 'https://example.org/chat', PARLEY_NETWORK_NAME: 'Riverside' };
+  const [{ plainUrl }] = await privateNetwork(new Node('public', settings));
+  const pageFor = agent =>
+    new Promise(resolve => get(plainUrl, { headers: { 'user-agent': agent } }, resolve)).then(text);
+  const [card, page] = [await pageFor('WhatsApp/2.25'), await pageFor(IPHONE)];
+
+  assert.match(card, /property="og:image" content="https:\/\/example.org\/chat\/client\/icon-512.png"/);
+  assert.equal(card.replace('https://example.org/chat/', ''), page);
+  assert.doesNotMatch(card, /Riverside/);
+});
