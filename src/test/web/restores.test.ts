@@ -9,6 +9,7 @@ import { MINUTE, SECOND } from './histories/clock';
 import * as deeds from './histories/deeds';
 import { type Device, type Kind, KINDS } from './histories/device';
 import { BrokenPromise, endRound, inWorld, judge, judgeAfterRestart } from './histories/judge';
+import { isSent } from './histories/promise';
 import type { Room } from './histories/record';
 import type { Tab } from './histories/tab';
 import type { Verdict } from './histories/verdict';
@@ -347,6 +348,44 @@ storyOfBoth(
     assert.deepEqual(verdict.exceptions, new Map([['its writer did not know of the reader', new Set([closed.name])]]));
   },
 );
+
+storyOfBoth('a listed group comes back to its node from a member who is no admin', 1, async cast => {
+  const { world, a, ada, ben, cem } = cast;
+  await world.servers.backUp(a);
+  const juniors = await deeds.createListed(ben, 'Juniors');
+  await deeds.join(cem, juniors);
+  const before = await say(cem, juniors);
+  await endRound(world);
+  for (const device of [ada, ben]) device.setOnline(false);
+  await world.servers.restore(a);
+  await world.settle();
+
+  const after = await say(cem, juniors);
+  assert.ok((await viewOf(cem, juniors)).texts.get(after.name)!.every(isSent));
+  await ada.recover();
+  assert.ok(await deeds.join(ada, juniors));
+  assert.deepEqual(shown(await judge(world), ada, juniors), [before.name, after.name]);
+});
+
+storyOfBoth('people join a listed group and its admin removes them while its node is away', 2, async cast => {
+  const { world, a, b, ada, ben, cem } = cast;
+  const laptop = (await deeds.anotherDevice(ben, cast.kind, a))!;
+  const juniors = await deeds.createListed(ben, 'Juniors');
+  const { name } = await say(ben, juniors);
+  await endRound(world);
+  ben.kill();
+  await world.servers.takeDown(b);
+
+  for (const device of [ada, cem]) assert.ok(await deeds.join(device, juniors));
+  await world.settle();
+  assert.deepEqual([...(await viewOf(cem, juniors)).texts.keys()], [name]);
+  assert.ok(await deeds.remove(laptop, juniors, cem.person));
+  assert.ok(!(await deeds.join(cem, juniors)));
+  assert.equal(ada.rowOf(juniors)!.role, 'member');
+
+  await judge(world);
+  assert.equal(ada.rowOf(juniors)!.role, 'admin');
+});
 
 story('an idle page makes no request, although it knows another node', 2, async ({ world, ada, club }) => {
   await deeds.enter(ada, club);

@@ -13,7 +13,7 @@ export type Step = (world: World, dice: Dice) => Promise<unknown>;
 
 const NEWCOMERS = ['Eli', 'Fay', 'Gus'];
 const MAX_DEVICES = 7;
-const MAX_GROUPS = 3;
+const MAX_GROUPS = 4;
 
 const groupsIn = ({ record }: World): Room[] => record.rooms.filter(room => room.admin);
 
@@ -71,7 +71,7 @@ const asAdmin =
 const asColleague =
   (isMember: boolean, act: (device: Device, room: Room) => Promise<unknown>): Step =>
   async (world, dice) => {
-    const room = dice.pick(groupsIn(world).filter(({ link }) => isMember || link))!;
+    const room = dice.pick(groupsIn(world).filter(({ link, isListed }) => isMember || link || isListed))!;
     const devices = colleaguesIn(world).flatMap(person => (person === room.admin ? [] : person.devices));
     const device = dice.pick(devices.filter(one => one.isLive && Boolean(one.rowOf(room)?.role) === isMember));
     if (device) await act(device, room);

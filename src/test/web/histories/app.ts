@@ -80,6 +80,9 @@ export abstract class App {
 
   abstract startDialog(peer: Address): Promise<ChatId>;
   abstract createGroup(title: string, members: readonly Address[], hasHistory: boolean): Promise<ChatId>;
+  /** A listed group with history. */
+  abstract createListed(title: string): Promise<ChatId>;
+  abstract joinListed(group: ChatId): Promise<unknown>;
   abstract rename(group: ChatId, title: string): Promise<unknown>;
   abstract add(group: ChatId, person: Address): Promise<unknown>;
   abstract remove(group: ChatId, person: Address): Promise<unknown>;

@@ -159,8 +159,8 @@ export const leave = (device: Device, room: Room) =>
   attempt(change(device, room, device.person, false), `leaves ${room.name}`, { room }, app => app.leave(room.id));
 
 export const join = (device: Device, room: Room) =>
-  attempt(change(device, room, device.person, true), `joins ${room.name} by its link`, { room }, app =>
-    app.join(room.link!, device.person.name),
+  attempt(change(device, room, device.person, true), `joins ${room.name}`, { room }, app =>
+    room.isListed ? app.joinListed(room.id) : app.join(room.link!, device.person.name),
   );
 
 /** Removes a person from the network. */
@@ -181,6 +181,26 @@ export async function createGroup(device: Device, name: string, others: readonly
   const room: Room = { id, name, admin: device.person, hasHistory, members: new Map(), changes, titles: [] };
   device.world.record.rooms.push(room);
   return room;
+}
+
+/** The device's node creates the group, and maintains it. */
+export async function createListed(device: Device, name: string): Promise<Room> {
+  const { person, world } = device;
+  const deed = deedOf(device);
+  let id = '';
+  await attempt(deed, `creates the listed group ${name}`, {}, async app => (id = await app.createListed(name)));
+  const changes = [{ ...deed, person, isIn: true }];
+  world.record.rooms.push({
+    id,
+    name,
+    admin: person,
+    hasHistory: true,
+    isListed: true,
+    members: new Map(),
+    changes,
+    titles: [],
+  });
+  return world.record.rooms.at(-1)!;
 }
 
 export const makeLink = (device: Device, room: Room) =>

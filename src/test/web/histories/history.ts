@@ -1,6 +1,6 @@
 /** A random history of people and faults. Its seed decides the choices, but not the timing. */
 import { ACTIONS } from './actions';
-import { anotherDevice, createGroup, dialogOf, found, makeLink } from './deeds';
+import { anotherDevice, createGroup, createListed, dialogOf, found, join, makeLink } from './deeds';
 import { Dice } from './dice';
 import { DEVICE_FAULTS, NETWORK_FAULTS, NODE_FAULTS } from './faults';
 import { endRound, inWorld, judgeAfterRestart } from './judge';
@@ -27,9 +27,14 @@ async function setUp(world: World, seed: number): Promise<void> {
   const { nodes } = world.servers;
   const [ada, ben] = await found(world, FOUNDERS[seed % 2]!);
   const [, , cem, dora] = world.record.people;
-  await anotherDevice(ada!, ada!.kind === 'page' ? 'Java' : 'page', nodes.at(-1)!);
+  const laptop = await anotherDevice(ada!, ada!.kind === 'page' ? 'Java' : 'page', nodes.at(-1)!);
   await makeLink(ada!, (await createGroup(ada!, 'Club', [ben!.person, cem!], true))!);
   await makeLink(ben!, (await createGroup(ben!, 'Board', [ada!.person, cem!, dora!], false))!);
+  // With several nodes, its node is one that may lose its disk.
+  const juniors = await createListed(laptop!, 'Juniors');
+  await world.rest();
+  await join(ben!, juniors);
+  await join(dora!.devices[0]!, juniors);
   await dialogOf(ada!.person, dora!);
   await dialogOf(ben!.person, cem!);
   await endRound(world);

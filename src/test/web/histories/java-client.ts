@@ -104,6 +104,10 @@ export class JavaClient extends App {
   createGroup = (title: string, members: readonly Address[], hasHistory: boolean) =>
     this.ask<ChatId>('createGroup', { title, members, hasHistory });
 
+  createListed = (title: string) => this.ask<ChatId>('createListed', { title });
+
+  joinListed = (chat: ChatId) => this.ask('joinListed', { chat });
+
   rename = (chat: ChatId, title: string) => this.ask('rename', { chat, title });
 
   add = (chat: ChatId, person: Address) => this.ask('add', { chat, person });

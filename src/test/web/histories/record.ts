@@ -71,6 +71,7 @@ export interface Room {
   /** Only a group has one, who never leaves it. */
   readonly admin?: Person;
   readonly hasHistory: boolean;
+  readonly isListed?: boolean;
   /** Who was in it when each round began. */
   readonly members: Map<number, ReadonlySet<Person>>;
   readonly changes: Change[];
@@ -123,6 +124,9 @@ export class Chronicle {
     const changes = this.changesOf(room, person);
     const last = changes.at(-1);
     if (!last) return this.wasIn(room, person) ? 'in' : 'out';
+    // A node that lacks a ban lets the person in, and the group's node removes her again.
+    const mayBeBanned = room.changes.some(one => one.person === person && !one.isIn && one.device.person !== person);
+    if (room.isListed && mayBeBanned && last.isIn && last.device.person === person) return 'either';
     const isSure = last.done && (changes.length === 1 || this.wereAt(last.done.node, changes, last.done.time + 1));
     return isSure ? (last.isIn ? 'in' : 'out') : 'either';
   }

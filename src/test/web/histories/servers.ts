@@ -122,15 +122,17 @@ export class Servers {
     }
   }
 
-  /** Waits until the nodes that reach each other hold the same records. */
+  /** Waits until the nodes that reach each other hold the same records, and have updated their listed groups. */
   async converge(): Promise<void> {
     const { clock } = this.world;
     const linked = this.nodes.filter(node => !this.isolated.has(node));
     await until(async () => {
-      if (new Set(await Promise.all(linked.map(node => node.ask('digest')))).size <= 1) return true;
+      const askAll = (command: string) => Promise.all(linked.map(node => node.ask(command)));
+      if ((await askAll('upkeep')).some(tasks => tasks !== '0')) return false;
+      if (new Set(await askAll('digest')).size <= 1) return true;
       if (clock.now() - this.lastWrite < LIVE_EDGE_MS) await clock.skip(LIVE_EDGE_MS);
       // Each node deletes expired records by a timer of its own, which does not follow the skipped time.
-      for (const command of ['confirm', 'expire']) await Promise.all(linked.map(node => node.ask(command)));
+      for (const command of ['confirm', 'expire']) await askAll(command);
       return false;
     }, 'the same records at all nodes');
   }

@@ -67,6 +67,10 @@ export class Tab extends App {
   createGroup = (title: string, members: readonly Address[], hasHistory: boolean) =>
     this.parley.groups.create('group', title, members, hasHistory);
 
+  createListed = (title: string) => this.parley.listed.create('group', title, true);
+
+  joinListed = (group: ChatId) => this.parley.listed.join(group);
+
   rename = (group: ChatId, title: string) => this.parley.groups.rename(group, title);
 
   add = (group: ChatId, person: Address) => this.parley.groups.add(group, [person]);

@@ -2,10 +2,13 @@ package dev.parley.cli;
 
 import dev.parley.Copy;
 import dev.parley.cli.shell.Logging;
+import dev.parley.crypto.Signatures;
 import dev.parley.node.Flood;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.ListedGroup;
+import dev.parley.node.bus.Query;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.network.PeerClocks;
@@ -96,6 +99,11 @@ final class SteeredNode {
       case "block" -> tellPeers(new PeerCommand.Block(words[1]));
       case "unblock" -> tellPeers(new PeerCommand.Unblock(words[1]));
       case "dial" -> dial(words[1]);
+      case "upkeep" -> {
+        Query query = new Query.UpkeepOf(Signatures.addressOf(node.peerId()), null);
+        var answer = vertx.eventBus().<ListedGroup.Upkeep>request(node.addresses().reader(), query);
+        return Integer.toString(answer.await().body().tasks().size());
+      }
       case "digest" -> {
         return digest();
       }

@@ -232,6 +232,18 @@ final class SteeredDevice implements ChatModel.Listener {
       case "createGroup" -> {
         return createGroup(command);
       }
+      case "createListed" -> {
+        String title = command.getString("title");
+        Hash made = await(client.network().createListed(ChatKind.GROUP, title, true, false)).chat();
+        show(made);
+        return made.toHex();
+      }
+      case "joinListed" -> {
+        if (!await(client.network().tryToJoinListed(chat))) {
+          throw new NotOffered();
+        }
+        show(chat);
+      }
       case "open" -> {
         return open(chat);
       }
@@ -325,6 +337,10 @@ final class SteeredDevice implements ChatModel.Listener {
                 .create(ChatKind.GROUP, title, members, command.getBoolean("hasHistory")));
     onModel(() -> model.created(created, ChatKind.GROUP, title));
     return created.chat().toHex();
+  }
+
+  private void show(Hash listed) {
+    model.execute(() -> model.loadGroup(model.joined(new Recipient.Group(listed))));
   }
 
   private void changeGroup(Hash group, Future<Receipt> change) {
