@@ -146,7 +146,9 @@ test('when somebody’s join of the network becomes void, the group gets a key t
   await ada.links.revoke(link, { throwOut: true });
   await say(chat, 'For two');
 
-  assert.deepEqual([await keysOf(stays), await keysOf(stranger)], [2, 1]);
+  // The node removes the stranger too. If that comes between, there is a third key.
+  assert.ok((await keysOf(stays)) > 1);
+  assert.equal(await keysOf(stranger), 1);
 });
 
 test('a new account is back in its listed groups by itself, after a lock-out and after a replacement', async () => {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { PHONE } from './browser.mjs';
-import { chatRow, press, sees, write } from './user.mjs';
+import { chatRow, newClosedGroup, press, sees, write } from './user.mjs';
 
 const [profile, action, ...words] = process.argv.slice(2);
 const phone = await chromium.launchPersistentContext(profile, {
@@ -27,7 +27,7 @@ async function found(link) {
   await press(page, 'Create network');
 
   await press(page, 'New chat');
-  await press(page, 'New group');
+  await newClosedGroup(page);
   await page.getByLabel('Group name').fill('Rowing club');
   await press(page, 'Create group');
   await page.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();

@@ -188,6 +188,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       const again = { ...first, person: person(addressOf(850), first.person.name), since: Date.now() - 2 * DAY };
       namesakes = [first, again];
       people = [...people, again];
+      update({ people: people.length });
     },
     request: signal(undefined),
     groups: [

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
-import { chatRow, openPage, press, sees, start, write } from './user.mjs';
+import { chatRow, newClosedGroup, openPage, press, sees, start, write } from './user.mjs';
 
 const [{ firstLink, url: node }] = await privateNetwork(new Node('first'));
 
@@ -30,7 +30,7 @@ test('the first admin opens the first link, and makes a group and its link', asy
   await heading(ada, /Welcome to .Riverside/);
 
   await press(ada, 'New chat');
-  await press(ada, 'New group');
+  await newClosedGroup(ada);
   await ada.getByLabel('Group name').fill('Rowing club');
   await press(ada, 'Create group');
   await heading(ada, 'Rowing club');

@@ -555,7 +555,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     rename: async (id, title) => change(id, { title }),
     leave: async id => change(id, { role: undefined }),
-    recreate: async id => id,
+    recreate: async (id, without, also = []) => (called('recreate', without.length, ...also), id),
   };
 
   const node = operatorOf('operator', calls);

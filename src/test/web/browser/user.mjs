@@ -18,6 +18,12 @@ export async function start(page, name) {
   await page.getByLabel('Your name').waitFor({ state: 'detached' });
 }
 
+/** Opens the form for a group that only the people whom its admin adds are in. */
+export async function newClosedGroup(page) {
+  await press(page, 'New group');
+  await page.getByRole('switch', { name: /^Open to everybody/ }).uncheck();
+}
+
 /** Resolves when the node has the user's name and sends events, and stays on the page where it was. */
 export async function connected(page) {
   await openAdvanced(page);

@@ -21,6 +21,8 @@ import { t } from './shared/texts';
 
 const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
 const CreateGroup = lazy(async () => (await import('./new-chat/create-group')).CreateGroup);
+const BrowseGroups = lazy(async () => (await import('./listed/browse')).BrowseGroups);
+const Waiting = lazy(async () => (await import('./approval/waiting')).Waiting);
 const Invited = lazy(async () => (await import('./new-chat/invited')).Invited);
 const JoinSheet = lazy(async () => (await import('./links/join-sheet')).JoinSheet);
 const ShareSheet = lazy(async () => (await import('./incoming/share-sheet')).ShareSheet);
@@ -33,6 +35,7 @@ const ShortcutHelp = lazy(async () => (await import('./shortcut-help')).Shortcut
 export function MainLayout(): JSX.Element {
   const parley = useParley();
   const open = 'chat' in route.value ? route.value.chat : undefined;
+  const request = parley.joining.request.value;
   useEffect(() => listenToKeys(parley, () => present(close => <ShortcutHelp onClose={close} />)), []);
   useEffect(() => {
     if (open) void openChat(parley, open);
@@ -42,7 +45,7 @@ export function MainLayout(): JSX.Element {
   useEffect(() => showUnreadCount(parley), []);
   return (
     <>
-      {route.value.at === 'operator' ? <Operator /> : <Panes />}
+      {request ? <Waiting request={request} /> : route.value.at === 'operator' ? <Operator /> : <Panes />}
       <OpenedLink />
       {incoming.value && <ShareSheet shared={incoming.value} />}
       <NotificationOffer />
@@ -115,7 +118,9 @@ function Pane(): JSX.Element | null {
     case 'begin':
       return <NewChat />;
     case 'create':
-      return <CreateGroup kind={at.kind} />;
+      return <CreateGroup />;
+    case 'groups':
+      return <BrowseGroups />;
     case 'invited':
       return <Invited by={at.by} />;
     case 'settings':

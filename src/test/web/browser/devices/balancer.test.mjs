@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { chatRow, press, sees, write } from '../user.mjs';
+import { chatRow, newClosedGroup, press, sees, write } from '../user.mjs';
 import { balancedNetwork, device, firstAdmin, inviteFriend, join } from './harness.mjs';
 
 let url, nodes, ada, ben, phone;
@@ -52,7 +52,7 @@ test('the first admin and a friend join by links, and talk', async () => {
 
 test('they share a photo and a file in a group', async () => {
   await press(ada.page, 'New chat');
-  await press(ada.page, 'New group');
+  await newClosedGroup(ada.page);
   await ada.page.getByLabel('Group name').fill('Crew');
   await ada.page.getByRole('checkbox', { name: 'Ben' }).check();
   await press(ada.page, 'Create group');

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { until } from '../../wait.mjs';
-import { chatRow, confirm, press, remove, sees, write } from '../user.mjs';
+import { chatRow, confirm, newClosedGroup, press, remove, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 /** Together they are larger than the quota. */
@@ -73,7 +73,7 @@ test('she names and pins the chat, writes a note and creates a group', async () 
   await press(page, 'Note to self');
   await write(page, 'Buy rope');
   await press(page, 'New chat');
-  await press(page, 'New group');
+  await newClosedGroup(page);
   await page.getByLabel('Group name').fill('Crew');
   await page.getByRole('checkbox', { name: 'Benny' }).check();
   await press(page, 'Create group');

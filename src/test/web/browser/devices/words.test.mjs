@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { directory, parley, parleyWith } from '../../nodes.mjs';
-import { chatRow, confirm, press, sees, write } from '../user.mjs';
+import { chatRow, confirm, newClosedGroup, press, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 const DAYS = [0, 70, 140, 200];
@@ -69,7 +69,7 @@ test('the page reminds of the words until they are typed back', async () => {
   await page.getByRole('textbox', { name: 'Nickname' }).fill('Benny');
   await confirm(page, 'Save');
   await press(page, 'New chat');
-  await press(page, 'New group');
+  await newClosedGroup(page);
   await page.getByLabel('Group name').fill('Rowing');
   await page.getByRole('checkbox', { name: 'Benny' }).check();
   await press(page, 'Create group');

@@ -56,9 +56,12 @@ test('10 000 people are sorted, searched and shown in steps', () =>
   visit('#operator', {}, async page => {
     await admin('well', { people: 10_000 })(page);
     const rows = card(page, 'People').getByRole('listitem');
-    assert.match(await rows.first().textContent(), /472 MB., nearly full/);
-    await card(page, 'People').getByRole('button', { name: 'Name' }).click();
     await rows.first().locator('.name', { hasText: 'Ada' }).waitFor();
+    await card(page, 'People').getByRole('button', { name: 'Storage used' }).click();
+    await rows
+      .first()
+      .getByText(/472 MB., nearly full/)
+      .waitFor();
     await press('Show more')(page);
     await rows.nth(104).waitFor();
     assert.equal(await rows.count(), 105);

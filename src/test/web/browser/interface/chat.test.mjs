@@ -164,7 +164,7 @@ test('unreadable messages are one line, also across days', async () => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const line = page.locator('.stretch-line');
-    assert.match(await line.textContent(), /28.? messages: waiting for another member/);
+    assert.match(await line.textContent(), /28.? messages will follow when another member/);
     assert.equal(await page.locator('.date-line:has(~ .stretch-line)').count(), 0);
     await page.getByText(/Jonas Weber.? added you\./).waitFor();
 

@@ -256,14 +256,14 @@ test('10 000 colleagues are paged, and found in New chat, in the search and in t
     await rows.last().scrollIntoViewIfNeeded();
     await rows.nth(shown).waitFor();
     await press('New group')(page);
-    await page.getByLabel('Group name').waitFor();
+    await page.getByRole('switch', { name: /^Open to everybody/ }).uncheck();
     await page.getByLabel('Search people').fill('9001');
     await page.getByRole('checkbox', { name: 'Cem Novak 9001' }).check();
     await page.getByLabel('Search people').fill('Ada');
     await page.getByRole('button', { name: /Remove .Cem Novak 9001/ }).waitFor();
   }));
 
-test('a reader reports a channel’s message, and an admin removes it or its chat from the server', () =>
+test('a reader reports an announcement, and an admin removes it or its chat from the server', () =>
   visit('', {}, async page => {
     const choose = async (item, button) => {
       await page.locator('.log .message').last().locator('.bubble').click({ button: 'right' });

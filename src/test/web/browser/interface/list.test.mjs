@@ -177,7 +177,7 @@ test('on a phone, Back leads from a result to the results and then ends the sear
 
 test('a new group needs a name, and takes fellow members and people whose link was pasted', () =>
   visit('', {}, async page => {
-    await goTo({ at: 'create', kind: 'group' })(page);
+    await goTo({ at: 'create' })(page);
     const stranger = await page.evaluate(() => window.people.unnamed.address);
     await page.getByLabel('Search contacts').fill('elise');
     await page.getByRole('checkbox', { name: 'Élise Martin' }).check();

@@ -3,7 +3,7 @@ import { dialog, inNetwork, press, see, steps } from './steps.mjs';
 
 /** The admin's page. `state` is that of the node; see `node`. */
 export const admin = (state = 'well', more = {}) =>
-  steps(node(state), inNetwork({ role: 'admin', ...more }), see('Boathouse'), see('Priya Nair'));
+  steps(node(state), inNetwork({ role: 'admin', ...more }), see('Boathouse'), see('Ada Ferreira'));
 
 export const flood = page => page.evaluate(() => window.parley.roster.flood());
 

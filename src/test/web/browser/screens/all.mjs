@@ -2,6 +2,7 @@
 import admin from './admin.mjs';
 import changes from './changes.mjs';
 import chat from './chat.mjs';
+import club from './club.mjs';
 import details from './details.mjs';
 import failure from './failure.mjs';
 import files from './files.mjs';
@@ -20,6 +21,7 @@ import welcome from './welcome.mjs';
 const AREAS = {
   welcome,
   links,
+  club,
   list,
   chat,
   changes,

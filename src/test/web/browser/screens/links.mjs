@@ -49,13 +49,13 @@ export const friendJoins = page =>
   });
 
 export const emptyGroup = steps(
-  goTo({ at: 'create', kind: 'group' }),
+  goTo({ at: 'create' }),
   page => page.getByLabel('Group name').fill('Eight'),
   press('Create group'),
   see('only one here'),
 );
 
-const noChats = page => page.evaluate(() => (window.parley.conversations.value = []));
+export const noChats = page => page.evaluate(() => (window.parley.conversations.value = []));
 const qr = page => page.locator('svg.qr').waitFor();
 
 export default [
@@ -74,7 +74,7 @@ export default [
   ['used link with an account', '#join=used', see('for a new link')],
   ['removed', '', steps(removed, see('add you again'))],
   ['not invited', '', steps(notInvited, press('Paste an invite link'), dialog)],
-  ['alone in the network', '', steps(inNetwork({ people: 1, role: 'admin' }), noChats, see('only one here'))],
+
   ['group link', '', steps(groupLink, qr)],
   [
     'links of other admins',

@@ -87,7 +87,16 @@ export default [
   ['new chat', '', steps(goTo({ at: 'begin' }), fill('Paste an invite link', 'hello'))],
   ['invite link', '', steps(goTo({ at: 'begin' }), press('Your invite link'), dialog)],
   ['invited', '', steps(goTo({ at: 'invited', by: LINK.split('#')[1] }), see('Jonas Weber'))],
-  ['new group', '', steps(goTo({ at: 'create', kind: 'group' }), pick('Ada'), pick('Diego'), pick('Élise'))],
-  ['new channel', '', steps(goTo({ at: 'create', kind: 'channel' }), press('Add by invite link'), press('Create'))],
+  ['new group', '', steps(goTo({ at: 'create' }), pick('Ada'), pick('Diego'), pick('Élise'))],
+  [
+    'new group for announcements',
+    '',
+    steps(
+      goTo({ at: 'create' }),
+      page => page.getByLabel('Only admins post').check(),
+      press('Add by invite link'),
+      press('Create'),
+    ),
+  ],
   ['keyboard', '', steps(page => page.keyboard.press('?'), dialog)],
 ];

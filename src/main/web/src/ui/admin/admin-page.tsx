@@ -10,19 +10,22 @@ import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { useLoad } from '../shared/use-load';
 import { changes, usePolled } from './changes';
+import { Groups } from './groups';
 import { Invitations } from './invitations';
+import { Namesakes } from './namesakes';
 import { NetworkNodes } from './nodes';
 import { Outsiders } from './outsiders';
 import { People } from './people';
+import { Requests } from './requests';
 import { NetworkSettingsCard } from './settings';
-import { NetworkSummary } from './summary';
+import { isAlarming, NetworkSummary } from './summary';
 
 interface Props {
   network: Network;
   controls: Operator;
 }
 
-/** The page of a private network's admin. It has the operator's cards too, once this node has reported its state. */
+/** The page of a private network's admin. People and groups come first. The operator's cards follow, once this node has reported its state. */
 export function AdminPage(props: Props): JSX.Element {
   const parley = useParley();
   const { value: admin, problem } = useLoad(() => parley.admin(), []);
@@ -39,20 +42,29 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
   useEffect(() => {
     if (document.activeElement === document.body)
       document.querySelector<HTMLElement>('.operator h1')?.focus({ preventScroll: true });
-  }, [changes.value, overview]);
+  }, [changes.value, overview, network]);
+  const summary = { admin, network, overview, problem, view: { ...view, state } };
   return (
     <div class="board">
-      <NetworkSummary admin={admin} network={network} overview={overview} problem={problem} view={{ ...view, state }} />
+      {isAlarming(summary) && <NetworkSummary {...summary} />}
       <div class="stack">
-        {state && <Problems problems={state.problems} />}
+        <Requests />
         <People admin={admin} network={network} />
-        <Invitations />
+        <Namesakes admin={admin} network={network} />
+        <Invitations network={network} />
         {overview && <Outsiders admin={admin} overview={overview} />}
       </div>
       <div class="stack">
+        <Groups />
+        <NetworkSettingsCard admin={admin} settings={network.settings} />
+      </div>
+      {!isAlarming(summary) && <NetworkSummary {...summary} />}
+      <div class="stack">
+        {state && <Problems problems={state.problems} />}
         {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
         {state?.last_backup !== undefined && <LastBackup time={state.last_backup} now={state.node.now} />}
-        <NetworkSettingsCard admin={admin} settings={network.settings} />
+      </div>
+      <div class="stack">
         {state && <Mesh state={state} />}
         {state && <Tools controls={controls} state={state} />}
       </div>

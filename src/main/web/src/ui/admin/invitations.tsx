@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Link } from '../../network';
+import type { Link, Network } from '../../network';
+import { PosterSheet } from '../approval/poster';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
@@ -23,14 +24,29 @@ const STEP = 100;
 const COLUMNS = ['for', 'maker', 'used', 'expires'] as const;
 
 /** The links that bring people or nodes into the network. */
-export function Invitations(): JSX.Element {
+export function Invitations({ network }: { network: Network }): JSX.Element {
   const parley = useParley();
   const { value, problem } = usePolled(() => parley.links.list());
   const [limit, setLimit] = useState(FIRST);
   const links = value?.filter(isListed) ?? [];
   const isComplete = limit >= links.length;
+  const showPoster = (): void =>
+    present(close => (
+      <PosterSheet
+        network={network}
+        onClose={() => {
+          close();
+          markChanged();
+        }}
+      />
+    ));
+  const poster = (
+    <Button look="soft" compact icon="print" onClick={showPoster}>
+      {t('links.showPoster')}
+    </Button>
+  );
   return (
-    <BoardCard title={t('links.title')}>
+    <BoardCard title={t('links.title')} action={poster}>
       {links.length > 0 && (
         <div class="admin-table links-table">
           <div class="table-head" aria-hidden="true">

@@ -35,7 +35,7 @@ const ORDERS = ['name', 'joined', 'stored'] as const;
 /** The people of the network, and what each of them stores. */
 export function People({ admin, network }: { admin: Admin; network: Network }): JSX.Element {
   const { colleagues } = useParley();
-  const [query, setQuery] = useState<ColleagueQuery & { text: string }>({ text: '', order: 'stored', limit: FIRST });
+  const [query, setQuery] = useState<ColleagueQuery & { text: string }>({ text: '', order: 'name', limit: FIRST });
   const { value, problem } = useLoad(
     () => colleagues.find({ ...query, text: query.text.trim() }),
     [query, network.people, changes.value],

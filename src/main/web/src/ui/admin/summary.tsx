@@ -50,6 +50,9 @@ export function NetworkSummary(props: Props): JSX.Element {
   );
 }
 
+/** Whether the admin has to see the summary before all else. */
+export const isAlarming = (props: Props): boolean => verdictOf(props)[0] === 'alarm';
+
 function verdictOf({ overview, problem, view: { state, silentSince } }: Props): [Tone, title: string, text: string] {
   if (problem) return ['alarm', t('summary.unknown'), `${describeProblem(problem)} ${t('summary.retry')}`];
   if (!overview) return ['quiet', t('summary.loading'), ''];

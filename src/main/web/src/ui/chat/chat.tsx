@@ -4,7 +4,7 @@ import type { Chat } from '../../model';
 import { RefusedChange } from '../changes/refused';
 import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
-import { isNodeRemoved } from '../network/membership';
+import { isNodeRemoved, isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
@@ -21,6 +21,7 @@ import { isRequest, RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
 
 const NewAccountPrompt = lazy(async () => (await import('../lost/new-account')).NewAccountPrompt);
+const CarryOnStrip = lazy(async () => (await import('./carry-on')).CarryOnStrip);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The chat that is open. Give it the chat's id as its key. */
@@ -36,6 +37,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
       <div class={isSearching ? 'chat-body covered' : 'chat-body'}>
         {columns.value === 1 && <OfflineStrip />}
         <RepairStrips chat={chat} />
+        {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <CarryOnStrip chat={chat} />}
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />

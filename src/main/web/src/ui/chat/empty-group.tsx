@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Chat } from '../../model';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
+import { showInviteSheet, showNetworkInviteSheet } from '../links/show-sheets';
 import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
@@ -10,19 +11,25 @@ import { t } from '../shared/texts';
 const AddPeople = lazy(async () => (await import('../details/add-people')).AddPeople);
 const GroupInviteSheet = lazy(async () => (await import('../links/invite-sheets')).GroupInviteSheet);
 
-/** The ways to get people into a group or channel in which its admin is alone. */
+/** The ways to get people into a group in which its admin is alone. */
 export function EmptyGroup({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const conversation = chat.conversation.value;
   if (conversation.role !== 'admin' || chat.members.value.length !== 1 || isOutside(parley)) return null;
-  const invite = (): void => present(close => <GroupInviteSheet conversation={conversation} onClose={close} />);
+  const network = parley.network.value;
+  // A listed group has no links. People come by a link to the network.
+  const invite = (): void => {
+    if (!conversation.listed) present(close => <GroupInviteSheet conversation={conversation} onClose={close} />);
+    else if (network?.role === 'admin') showNetworkInviteSheet(network);
+    else showInviteSheet();
+  };
   const add = (): void => present(close => <AddPeople chat={chat} onClose={close} />);
   return (
     <div class="empty-group stack centered">
       <small>{t('log.alone')}</small>
       <div class="button-pair">
         <Button look="soft" icon="link" onClick={invite}>
-          {t('link.invite')}
+          {t(conversation.listed ? 'network.invite' : 'link.invite')}
         </Button>
         <Button look="soft" icon="addPerson" onClick={add}>
           {t('member.add')}

@@ -23,7 +23,8 @@ export interface Stretch extends Row, Pick<Closed, 'reason'> {
 
 export type Entry =
   | Stretch
-  | (Row & { readonly type: 'day' | 'unread' | 'event' })
+  /** `comings`: several joins and leaves of others in a row. */
+  | (Row & { readonly type: 'day' | 'unread' | 'event' | 'comings' })
   | (Row & { readonly type: 'bubble'; readonly startsRun: boolean });
 
 export function entriesOf(messages: readonly Message[], firstUnread: MessageId | undefined): Entry[] {
@@ -46,6 +47,9 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
       entries.push((stretch = extend(stretch, row, content)));
     } else if (isBubble(content)) {
       entries.push({ ...row, type: 'bubble', startsRun: !continuesRun(entries.at(-1), message) });
+    } else if (isComing(message) && endsWithComing(entries)) {
+      const { first } = entries.pop()!;
+      entries.push({ ...row, type: 'comings', first });
     } else {
       entries.push({ ...row, type: 'event' });
     }
@@ -57,6 +61,14 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
 export const isWritten = ({ content }: Message): boolean => isBubble(content) || content.type === 'closed';
 
 const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
+
+const isComing = ({ own, content }: Message): boolean =>
+  !own && content.type === 'member' && (content.change === 'joined' || content.change === 'left');
+
+function endsWithComing(entries: readonly Entry[]): boolean {
+  const last = entries.at(-1);
+  return last?.type === 'comings' || (last?.type === 'event' && isComing(last.message));
+}
 
 /** A stretch with different reasons gets the most general one. */
 const extend = (before: Stretch | undefined, row: Row, { reason }: Closed): Stretch => ({

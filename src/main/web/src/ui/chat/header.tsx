@@ -90,16 +90,21 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
 }
 
 function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
-  const { encryption, peer, timer } = conversation;
+  const { encryption, peer, timer, listed } = conversation;
+  const network = useParley().network.value;
   const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
   const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
   const isBrief = columns.value === 1 || !peer;
   const counts = !isUpdating && members > 0;
+  const openTo = listed && network && !isUpdating && leftOut === 0 && network.name;
+  // On a phone, both would take a second line.
+  const showsSize = counts && leftOut === 0 && !(openTo && columns.value === 1);
   return (
     <p class="second-line quiet">
       {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
-      {counts && leftOut === 0 && <span>{t('header.members', { count: members })}</span>}
+      {showsSize && <span>{t('header.members', { count: members })}</span>}
+      {openTo && <span class="truncated">{t('listed.open', { network: openTo })}</span>}
       {timer > 0 && !isUpdating && (
         <span>
           <Icon name="timer" inline label={isBrief ? t('timer') : undefined} />{' '}

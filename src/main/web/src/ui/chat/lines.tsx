@@ -5,10 +5,11 @@ import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Sheet } from '../components/sheet';
-import { event } from '../shared/descriptions';
+import { useParley } from '../shared/context';
+import { event, someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
-import { splitAtValues, t } from '../shared/texts';
+import { ELEMENT, richText, splitAtValues, t } from '../shared/texts';
 import { date } from '../shared/time';
 import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
@@ -16,9 +17,11 @@ import { SendFailure } from './send-failure';
 
 /** The top of a chat, and all of an empty one, says who can read it. */
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
-  const { peer, encryption } = chat.conversation.value;
+  const { peer, encryption, listed } = chat.conversation.value;
+  const network = useParley().network.value;
   if (encryption.state === 'unknown') return null;
-  const readers = peer?.isMe ? t('self.hint') : peer ? t('log.onlyYou', { name: nameOf(peer) }) : t('log.onlyMembers');
+  const members = listed && network ? t('log.listed', { network: network.name }) : t('log.onlyMembers');
+  const readers = peer?.isMe ? t('self.hint') : peer ? t('log.onlyYou', { name: nameOf(peer) }) : members;
   return (
     <p class="log-end">
       <Icon name="lock" inline /> {readers}
@@ -59,7 +62,7 @@ const withNamesSetApart = (text: string): ComponentChildren[] =>
 export function EventLine({ context, message }: { context: MessageContext; message: Message }): JSX.Element {
   const { parley, chat } = context;
   const { content, delivery } = message;
-  const reader = { me: parley.me.peek()?.address, kind: chat.conversation.peek().kind };
+
   return (
     <li id={message.id} class="event-line">
       <p>
@@ -68,7 +71,7 @@ export function EventLine({ context, message }: { context: MessageContext; messa
             <Icon name={content.type} inline />{' '}
           </>
         )}
-        {withNamesSetApart(event(content, nameOf(message.author), message.own, reader))}
+        {withNamesSetApart(event(content, nameOf(message.author), message.own, parley.me.peek()?.address))}
       </p>
       {content.type === 'moved' && (
         <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
@@ -76,6 +79,25 @@ export function EventLine({ context, message }: { context: MessageContext; messa
         </Button>
       )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
+    </li>
+  );
+}
+
+/** One line for a run of joins and leaves. */
+export function ComingsLine({ id, messages }: { id: string; messages: readonly Message[] }): JSX.Element {
+  const sentence = (change: 'joined' | 'left'): ComponentChildren => {
+    const authors = messages.flatMap(({ author, content }) =>
+      content.type === 'member' && content.change === change ? author : [],
+    );
+    const people = [...new Map(authors.map(person => [person.address, person])).values()];
+    const text = t(`comings.${change}`, { names: ELEMENT, count: people.length });
+    return people.length > 0 && richText(text, <bdi class="name">{someNames(people)}</bdi>);
+  };
+  return (
+    <li id={id} class="event-line">
+      <p>
+        {sentence('joined')} {sentence('left')}
+      </p>
     </li>
   );
 }

@@ -15,7 +15,7 @@ import { MentionJump } from '../text/mention-jump';
 import { EmptyGroup } from './empty-group';
 import { type Entry, entriesOf, isWritten } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
-import { Beginning, EventLine, ExpiredLine, MissingLine, ShowMore, StretchLine } from './lines';
+import { Beginning, ComingsLine, EventLine, ExpiredLine, MissingLine, ShowMore, StretchLine } from './lines';
 import { MessageRow } from './message';
 import { mark } from './message-actions';
 import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from './quote-jump';
@@ -92,6 +92,8 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         if (message.content.type === 'missing') return <MissingLine key={key} message={message} />;
         if (message.content.type === 'expired') return <ExpiredLine key={key} id={key} period={message.content} />;
         return <EventLine key={key} context={context} message={message} />;
+      case 'comings':
+        return <ComingsLine key={key} id={key} messages={messages.slice(entry.first, entry.last + 1)} />;
       case 'stretch': {
         const isCutOff =
           (hasEarlier && messages.findIndex(isWritten) === entry.first) ||

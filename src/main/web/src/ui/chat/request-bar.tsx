@@ -35,7 +35,11 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
   return (
     <div class="request-bar stack" role="group" aria-label={t('request')}>
       <p class="centered">
-        {sender && richText(t(`request.${conversation.kind}`, { name: ELEMENT }), <Name person={sender} />)}
+        {sender &&
+          richText(
+            t(conversation.peer ? 'request.dialog' : 'request.group', { name: ELEMENT }),
+            <Name person={sender} />,
+          )}
         <small>{t('request.unseen')}</small>
       </p>
       <ErrorMessage of={problem} />

@@ -79,7 +79,7 @@ function actionsOf(parley: Parley, chat: Chat): MenuItem[] {
 
 function leaveAction({ groups }: Parley, chat: Chat): MenuItem {
   const conversation = chat.conversation.value;
-  const label = t(conversation.kind === 'channel' ? 'details.leaveChannel' : 'details.leaveGroup');
+  const label = t('details.leaveGroup');
   const ask = (): void => {
     const members = chat.members.value;
     const admins = members.filter(member => member.role === 'admin');
@@ -87,7 +87,13 @@ function leaveAction({ groups }: Parley, chat: Chat): MenuItem {
     present(close => (
       <Confirm
         title={t('details.leave.title', { title: conversation.title })}
-        text={t(leavesNoAdmin ? 'details.leave.lastAdmin' : 'details.leave.text')}
+        text={t(
+          conversation.listed
+            ? 'details.leave.listed'
+            : leavesNoAdmin
+              ? 'details.leave.lastAdmin'
+              : 'details.leave.text',
+        )}
         action={label}
         danger
         onConfirm={() => groups.leave(chat.id)}

@@ -44,11 +44,11 @@ interface Props {
 function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
   const { groups } = useParley();
   const conversation = chat.conversation.value;
-  const { kind, peer, role, title } = conversation;
+  const { peer, role, title, listed } = conversation;
   const [scrolled, setScrolled] = useState(false);
   const page = useRef<HTMLElement>(null);
   useLayoutEffect(() => takeFocus(page.current!), []);
-  const renameLabel = t(kind === 'channel' ? 'details.renameChannel' : 'details.renameGroup');
+  const renameLabel = t('details.renameGroup');
   const rename = (): void =>
     present(close => (
       <Rename
@@ -75,7 +75,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
         <Tiles chat={chat} />
         {!peer && (
           <Card>
-            {role === 'admin' && <GroupLinkRow conversation={conversation} />}
+            {role === 'admin' && !listed && <GroupLinkRow conversation={conversation} />}
             <TimerRow chat={chat} />
             <HistoryRow conversation={conversation} />
           </Card>

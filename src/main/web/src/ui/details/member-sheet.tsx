@@ -51,7 +51,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
     <Sheet title={name} picture={<PersonFlag person={person} size={64} />} onClose={onClose}>
       <div class="member-about centered">
         <Flags person={person} />
-        <p class="quiet">{current ? origin(member, me.value?.address) : t('member.gone')}</p>
+        <p class="quiet">{current ? origin(member, me.value?.address, conversation.listed) : t('member.gone')}</p>
         {current && isAdmin && <Badge look="tag">{t('member.admin')}</Badge>}
       </div>
       <ErrorMessage of={problem} />
@@ -73,7 +73,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
           />
         </Card>
       )}
-      {isOther && current && conversation.role === 'admin' && (
+      {isOther && current && conversation.role === 'admin' && (can.remove || !conversation.listed) && (
         <Card>
           {can.remove ? (
             <Row icon="leave" label={t('member.remove')} danger onClick={() => setNext('remove')} />
@@ -87,8 +87,8 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   );
 }
 
-function origin({ person, addedBy, since }: Member, me: Address | undefined): string {
+function origin({ person, addedBy, since }: Member, me: Address | undefined, isListed = false): string {
   const values = { name: nameOf(addedBy), date: date(since) };
-  if (addedBy.address === person.address) return t('member.created', values);
+  if (addedBy.address === person.address) return t(isListed ? 'member.joined' : 'member.created', values);
   return t(addedBy.address === me ? 'member.addedByYou' : 'member.addedBy', values);
 }

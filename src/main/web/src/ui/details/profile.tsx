@@ -13,8 +13,8 @@ import { columns } from '../shared/viewport';
 
 /** The top of the details: who or what the chat is, and who can read it. */
 export function Profile({ conversation }: { conversation: Conversation }): JSX.Element {
-  const { groups } = useParley();
-  const { id, kind, role, picture, peer, mutedUntil } = conversation;
+  const { groups, network } = useParley();
+  const { id, kind, role, picture, peer, listed, mutedUntil } = conversation;
   const size = columns.value === 3 ? 72 : 84;
   const warning = encryptionWarning(conversation);
   return (
@@ -38,6 +38,16 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         <p class="quiet">
           <Icon name="lock" inline /> {t('details.encrypted')}
         </p>
+        {listed && network.value && (
+          <p class="quiet">
+            <Icon name="globe" inline /> {t('listed.open', { network: network.value.name })}
+          </p>
+        )}
+        {kind === 'channel' && (
+          <p class="quiet">
+            <Icon name="channel" inline /> {t('create.announcements')}
+          </p>
+        )}
         {mutedUntil !== undefined && (
           <p class="quiet">
             <Icon name="mute" inline /> {describeMute(mutedUntil)}

@@ -16,12 +16,12 @@ interface Props {
 export function RecreateGroup({ chat, person, onClose }: Props): JSX.Element {
   const { groups } = useParley();
   const name = nameOf(person);
-  const kind = chat.conversation.value.kind === 'channel' ? 'channel' : 'group';
+
   return (
     <Confirm
       title={t('recreate.title', { name })}
-      text={t(`recreate.${kind}.text`, { name })}
-      action={t(`recreate.${kind}.action`)}
+      text={t('recreate.text', { name })}
+      action={t('recreate.action')}
       onConfirm={async () => startOver({ at: 'chat', chat: await groups.recreate(chat.id, [person.address]) })}
       onClose={onClose}
     />

@@ -11,7 +11,7 @@ import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 
-/** An admin of a channel may have added thousands. Reverting that admin's changes removes them all. */
+/** An admin of a large group may have added thousands. Reverting that admin's changes removes them all. */
 const MAX_LISTED = 100;
 
 /** The members that `by` has added, directly or indirectly. */
@@ -46,7 +46,8 @@ export function RemoveMember({ chat, person, onClose }: Props): JSX.Element {
   // After a failure, those who were already removed must not be removed again.
   const also = others.map(other => other.person.address).filter(address => selected.includes(address));
   const name = nameOf(person);
-  const known = useLoad(() => links.list(chat.id), []);
+  const { listed } = chat.conversation.value;
+  const known = useLoad(async () => (listed ? [] : links.list(chat.id)), []);
   // The member's own links end with the removal.
   const live = known.value?.filter(({ state, maker }) => state === 'live' && maker?.address !== person.address) ?? [];
   const [withLinks, setWithLinks] = useState(false);
@@ -62,7 +63,7 @@ export function RemoveMember({ chat, person, onClose }: Props): JSX.Element {
   return (
     <Confirm
       title={t('remove.title', { name })}
-      text={t('remove.text')}
+      text={listed ? `${t('remove.text')} ${t('remove.listed')}` : t('remove.text')}
       action={also.length > 0 ? t('remove.all', { count: also.length + 1 }) : t('member.remove')}
       danger
       onConfirm={remove}

@@ -2,7 +2,10 @@
 import type { JSX } from 'preact';
 import type { Conversation } from '../../model';
 import type { Network } from '../../network';
+import { PosterSheet } from '../approval/poster';
+import { present } from '../components/modal';
 import { QrCode } from '../components/qr-code';
+import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { HistoryRow } from '../details/history-switch';
 import { Admins } from '../network/admins';
@@ -52,11 +55,22 @@ export function NetworkInviteSheet({ network, onClose }: Props & { network: Netw
       days={DAYS}
       uses={USES}
       onClose={onClose}
-    />
+    >
+      <PosterCard network={network} />
+    </LinkSheet>
   );
 }
 
-/** The user's own invite link. In a private network only admins have one, and each friend needs a new one. */
+function PosterCard({ network }: { network: Network }): JSX.Element {
+  const open = (): void => present(close => <PosterSheet network={network} onClose={close} />);
+  return (
+    <Card>
+      <Row icon="print" label={t('poster')} detail={t('poster.detail')} arrow onClick={open} />
+    </Card>
+  );
+}
+
+/** The user's own invite link. In a private network only admins have one for each friend; members pass on the poster's. */
 export function InviteSheet({ onClose }: Props): JSX.Element {
   const parley = useParley();
   const network = parley.network.value;
@@ -73,13 +87,7 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
       </Sheet>
     );
   }
-  if (network.role !== 'admin') {
-    return (
-      <Sheet title={t('invite.friend')} text={t('invite.adminsOnly', { network: network.name })} onClose={onClose}>
-        <Admins onOpened={onClose} />
-      </Sheet>
-    );
-  }
+  if (network.role !== 'admin') return <PosterSheet network={network} onClose={onClose} />;
   return (
     <LinkSheet
       title={t('invite.friend')}
@@ -89,7 +97,9 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
         create: () => parley.links.forPerson(),
       }}
       onClose={onClose}
-    />
+    >
+      <PosterCard network={network} />
+    </LinkSheet>
   );
 }
 

@@ -31,7 +31,8 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
       const chat = await parley.joining.join(link.code, name, renamed);
       closeLink(parley);
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });
-      if (!chat && !isFirst && !isNewcomer && !preview.joined) showToast(t('join.done', { title: preview.title }));
+      if (!chat && !isFirst && !isNewcomer && !preview.joined && !preview.needsApproval)
+        showToast(t('join.done', { title: preview.title }));
     } finally {
       isCreatingAccount.value = false;
     }
@@ -62,5 +63,6 @@ function actionOf(preview: LinkPreview): string {
   if (preview.replacesAccount) return t('welcome.continue');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');
+  if (preview.needsApproval) return t('approval.ask');
   return title && title.length <= SHORT_TITLE ? t('join.go', { title }) : t('join.goShort');
 }

@@ -86,7 +86,7 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
   }
   if (!last) return <NoMessages />;
   const { author, own, content } = last;
-  const text = line(content, nameOf(author), own, { me, kind });
+  const text = line(content, nameOf(author), own, me);
   if (content.type === 'deleted') {
     return (
       <>

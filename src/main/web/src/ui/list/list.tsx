@@ -8,6 +8,7 @@ import { SearchField } from '../components/field';
 import { Logo, PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
+import { NetworkRows } from '../network/list-rows';
 import { FirstChat } from '../new-chat/first-chat';
 import { lazy } from '../shared/lazy';
 import { go, route } from '../shared/route';
@@ -121,6 +122,7 @@ function Chats(): JSX.Element {
   const chats = useParley().conversations.value;
   return (
     <>
+      <NetworkRows />
       <FolderRow folder="requests" />
       <FolderRow folder="archived" />
       <ChatList chats={chats} />

@@ -7,7 +7,10 @@ import { FlagRow } from '../components/flag';
 import { PasteField } from '../links/paste-field';
 import { copyLink, opensElsewhere, shareLink } from '../links/share-link';
 import { showInviteSheet, showNetworkInviteSheet } from '../links/show-sheets';
+import { GroupCard } from '../listed/group-card';
+import { useListedGroups } from '../listed/listed-groups';
 import { isOutside } from '../network/membership';
+import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
@@ -25,7 +28,7 @@ export function FirstChat(): JSX.Element {
   );
 }
 
-function Frame({ title, text, children }: { title: string; text: string; children: ComponentChildren }): JSX.Element {
+function Frame({ title, text, children }: { title: string; text?: string; children: ComponentChildren }): JSX.Element {
   const me = useParley().me.value;
   return (
     <div class="first-chat stack">
@@ -41,26 +44,26 @@ function Frame({ title, text, children }: { title: string; text: string; childre
 
 function InNetwork({ network }: { network: Network }): JSX.Element {
   const isAdmin = network.role === 'admin';
-  const isAlone = network.people <= 1;
+  const { value: groups, problem } = useListedGroups();
+  const hasNone = groups?.length === 0;
+  const text = groups && t(!hasNone ? 'listed.pick' : isAdmin ? 'listed.createFirst' : 'network.find');
   return (
-    <Frame title={t('network.welcome', { network: network.name })} text={t(isAlone ? 'network.alone' : 'network.find')}>
-      {!isAlone && (
+    <Frame title={t('network.welcome', { network: network.name })} text={text}>
+      <ErrorMessage of={problem} />
+      {groups && !hasNone && <GroupCard groups={groups} />}
+      {hasNone && isAdmin && (
+        <Button look="main" icon="group" onClick={() => go({ at: 'create' })}>
+          {t('listed.create')}
+        </Button>
+      )}
+      {hasNone && !isAdmin && (
         <Button look="main" icon="edit" onClick={() => go({ at: 'begin' })}>
           {t('network.start')}
         </Button>
       )}
-      <Button
-        look={isAlone ? 'main' : 'soft'}
-        icon="addPerson"
-        onClick={isAdmin ? () => showNetworkInviteSheet(network) : showInviteSheet}
-      >
+      <Button look="soft" icon="addPerson" onClick={isAdmin ? () => showNetworkInviteSheet(network) : showInviteSheet}>
         {t(isAdmin ? 'network.invite' : 'invite.friend')}
       </Button>
-      {isAlone && (
-        <Button look="soft" icon="group" onClick={() => go({ at: 'create', kind: 'group' })}>
-          {t('create.group')}
-        </Button>
-      )}
       {isAdmin && <Button onClick={() => go({ at: 'operator' })}>{t('network.manage')}</Button>}
     </Frame>
   );

@@ -17,7 +17,7 @@ import { t } from '../shared/texts';
 import { usePaging } from '../shared/use-paging';
 import { PasteLink, useStartChat } from './start-chat';
 
-/** The page for starting a chat: with a contact or a colleague, by an invite link, or as a new group or channel. */
+/** The page for starting a chat: with a contact or a colleague, by an invite link, or in a group. */
 export function NewChat(): JSX.Element {
   const parley = useParley();
   const contacts = parley.contacts.value;
@@ -55,12 +55,12 @@ export function NewChat(): JSX.Element {
       {!text && (
         <>
           <Card>
-            <Row icon="group" label={t('create.group')} arrow onClick={() => go({ at: 'create', kind: 'group' })} />
+            {network && <Row icon="group" label={t('listed.browse')} arrow onClick={() => go({ at: 'groups' })} />}
             <Row
-              icon="channel"
-              label={t('create.channel')}
+              icon={network ? 'add' : 'group'}
+              label={t('create.group')}
               arrow
-              onClick={() => go({ at: 'create', kind: 'channel' })}
+              onClick={() => go({ at: 'create' })}
             />
             <Row icon="link" label={t(network ? 'invite.friend' : 'invite')} arrow onClick={showInviteSheet} />
           </Card>

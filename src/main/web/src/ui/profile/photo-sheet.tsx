@@ -29,7 +29,7 @@ export function PhotoSheet({ owner, onClose }: { owner: PhotoOwner; onClose: () 
   };
   return (
     <Sheet
-      title={t(`photo.title.${shape}`)}
+      title={t(shape === 'dialog' ? 'photo.title.dialog' : 'photo.title.group')}
       text={t(shape === 'dialog' ? 'photo.public' : 'photo.publicGroup')}
       picture={!chosen && <FlagOf address={address} shape={shape} picture={picture} size={96} />}
       onClose={onClose}

@@ -5,9 +5,9 @@ import { t } from '../shared/texts';
 import { date } from '../shared/time';
 
 /** Announces the number of results. If there are none, it says so on the screen too. */
-export function Outcome({ found }: { found: Found | undefined }): JSX.Element {
+export function Outcome({ found, groups = 0 }: { found: Found | undefined; groups?: number }): JSX.Element {
   if (!found || found.searching) return <div role="status" />;
-  const count = found.conversations.length + found.people.length + found.messages.length;
+  const count = found.conversations.length + groups + found.people.length + found.messages.length;
   return (
     <div role="status">
       {found.unfetched && (

@@ -2,6 +2,8 @@ import type { JSX } from 'preact';
 import type { Conversation, Found, Message, Person } from '../../model';
 import { NoteFlag, PersonFlag } from '../components/flag';
 import { ChatList } from '../list/chat-list';
+import { filterGroups, useListedGroups } from '../listed/listed-groups';
+import { GroupHits } from '../listed/search-hits';
 import { useColleagues } from '../network/use-colleagues';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
@@ -19,7 +21,7 @@ export { Filters } from './filters';
 /** A section shows no more, so that the sections below it can be reached. Typing on narrows it. */
 const MAX_ROWS = 20;
 
-/** What a search found on this device: chats, people without a chat, and messages. Colleagues come from the server. */
+/** What a search found on this device: chats, people without a chat, and messages. Colleagues and groups to join come from the server. */
 export function Results({ found }: { found: Found }): JSX.Element {
   const parley = useParley();
   const me = parley.me.value!;
@@ -29,7 +31,14 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
     list.value.filter(({ id, peer }) => (peer?.isMe ? showsNotes : ids.has(id))),
   );
-  const colleagues = useColleagues(found.filter.author || found.filter.chat ? undefined : found.text);
+  const wanted = found.filter.author || found.filter.chat ? undefined : found.text;
+  const colleagues = useColleagues(wanted);
+  const listed = useListedGroups();
+  const groups = (wanted ? filterGroups(listed.value ?? [], wanted) : []).filter(
+    ({ state }) => state === 'open' || state === 'due',
+  );
+  const searching =
+    found.searching || colleagues.searching || (!!parley.network.value && !listed.value && !listed.problem);
   const peers = new Set(chats.map(({ peer }) => peer?.address));
   const notes: Person[] = showsNotes ? [{ address: me.address, name: me.name, isMe: true }] : [];
   const people = [...found.people, ...[...notes, ...colleagues.people].filter(({ address }) => !peers.has(address))];
@@ -38,6 +47,8 @@ export function Results({ found }: { found: Found }): JSX.Element {
       {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
       <ChatList chats={chats.slice(0, MAX_ROWS)} />
       <Rest count={chats.length - MAX_ROWS} />
+      {groups.length > 0 && <GroupHits groups={groups.slice(0, MAX_ROWS)} />}
+      <Rest count={groups.length - MAX_ROWS} />
       {people.length > 0 && <People people={people.slice(0, MAX_ROWS)} />}
       {colleagues.end ? (
         <small class="card-hint">{t('search.keepTyping')}</small>
@@ -50,7 +61,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
           <Hit key={message.id} chat={chat} message={message} wanted={found.text} />
         ))}
       </ul>
-      <Outcome found={{ ...found, conversations: chats, people, searching: found.searching || colleagues.searching }} />
+      <Outcome found={{ ...found, conversations: chats, people, searching }} groups={groups.length} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { type JSX, render } from 'preact';
+import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Me, Refusal } from '../../model';
 import { isWord, wordsIn } from '../../word-list';
@@ -18,6 +18,7 @@ import { putOffReminder } from '../shared/recovery-words';
 import { back } from '../shared/route';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
+import { usePrint } from '../shared/use-print';
 import { WordsForm } from '../shared/words-form';
 import { BackupRow } from './page-rows';
 
@@ -201,17 +202,4 @@ function Printout({ words }: { words: Words }): JSX.Element {
       <WordList words={words} />
     </>
   );
-}
-
-/**
- * Prints something in place of the page. It stays in the document, unseen, as long as the component does: the print
- * dialog takes the window's focus, and phones lay out the paper only after that.
- */
-function usePrint(): (content: JSX.Element) => void {
-  const [paper] = useState(() => Object.assign(document.createElement('div'), { className: 'printout' }));
-  useEffect(() => () => paper.remove(), []);
-  return content => {
-    render(content, document.body.appendChild(paper));
-    window.print();
-  };
 }

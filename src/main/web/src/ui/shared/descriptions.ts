@@ -1,4 +1,4 @@
-import type { Address, Content, Conversation, Delivery, Person, Problem } from '../../model';
+import type { Address, Content, Delivery, Person, Problem } from '../../model';
 import { describeFiles } from '../files/describe-files';
 import { plainText } from '../text/plain-text';
 import { nameOf } from './person';
@@ -19,21 +19,13 @@ export function someNames(people: readonly Person[], total = people.length): str
   return t('revert.more', { names: named.map(nameOf).join(', '), count: total - named.length });
 }
 
-/** Who reads a description, and in which kind of chat. */
-export interface Reader {
-  readonly me?: Address;
-  readonly kind?: Conversation['kind'];
-}
-
 /** An event as a line of text; empty for other content. If `own` is set, the text says "You" instead of `author`. */
-export function event(content: Content, author: string, own: boolean, { me, kind }: Reader = {}): string {
+export function event(content: Content, author: string, own: boolean, me?: Address): string {
   const who = own ? 'you' : 'they';
   switch (content.type) {
     case 'member': {
       const { change, whom } = content;
-      if (change === 'created' || change === 'left') {
-        return t(`${who}.${change}${kind === 'channel' ? 'Channel' : ''}`, { author });
-      }
+      if (change === 'created' || change === 'left') return t(`${who}.${change}`, { author });
       if (change === 'joined' && whom) {
         return t(`${whom.address === me ? 'me' : who}.byLink`, { author, whom: nameOf(whom) });
       }
@@ -79,10 +71,10 @@ export function describeConfirmation(admin: Person | undefined, me: Address | un
 }
 
 /** A message in one line, for the list and for notifications. */
-export function line(content: Content, author: string, own: boolean, reader?: Reader): string {
+export function line(content: Content, author: string, own: boolean, me?: Address): string {
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
-  if (content.type === 'deleted') return describeDeleted(content.admin, reader?.me);
-  if (content.type !== 'text') return event(content, author, own, reader);
+  if (content.type === 'deleted') return describeDeleted(content.admin, me);
+  if (content.type !== 'text') return event(content, author, own, me);
   return plainText(content) || (content.files ? describeFiles(content.files) : '');
 }
 

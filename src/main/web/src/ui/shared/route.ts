@@ -10,7 +10,9 @@ export type Route =
   | { readonly at: 'chat'; readonly chat: ChatId }
   | { readonly at: 'details'; readonly chat: ChatId }
   | { readonly at: 'begin' }
-  | { readonly at: 'create'; readonly kind: 'group' | 'channel' }
+  | { readonly at: 'create' }
+  /** The groups that are open to everybody in the private network. */
+  | { readonly at: 'groups' }
   | { readonly at: 'invited'; readonly by: Address }
   | { readonly at: 'settings'; readonly page?: SettingsPage }
   /** The page of admins and operators. `purge` is a reported message, which the page offers to remove. */

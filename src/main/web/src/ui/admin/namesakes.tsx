@@ -1,0 +1,44 @@
+import type { JSX } from 'preact';
+import type { Admin, Network } from '../../network';
+import { Button } from '../components/button';
+import { PersonFlag } from '../components/flag';
+import { Row } from '../components/row';
+import { BoardCard } from '../operator/board';
+import { t } from '../operator/texts';
+import { useParley } from '../shared/context';
+import { Name, nameOf } from '../shared/person';
+import { date } from '../shared/time';
+import { useLoad } from '../shared/use-load';
+import { changes } from './changes';
+import { askToRemovePerson } from './remove';
+
+/** People with the same name. Often they are one person, who has joined again in place of signing in. */
+export function Namesakes({ admin, network }: { admin: Admin; network: Network }): JSX.Element | null {
+  const { colleagues, me } = useParley();
+  const { value: namesakes } = useLoad(() => colleagues.namesakes(), [network.people, changes.value]);
+  if (!namesakes?.length) return null;
+  return (
+    <BoardCard title={t('namesakes.title')}>
+      <small class="board-note">{t('namesakes.text')}</small>
+      {namesakes.map(({ person, since, active }) => (
+        <Row
+          key={person.address}
+          picture={<PersonFlag person={person} size={36} />}
+          label={<Name person={person} />}
+          detail={t('namesakes.times', { joined: date(since), active: date(active) })}
+        >
+          {person.address !== me.value?.address && (
+            <Button
+              look="destructive"
+              compact
+              aria-label={t('namesakes.removeName', { name: nameOf(person) })}
+              onClick={() => askToRemovePerson(admin, person)}
+            >
+              {t('namesakes.remove')}
+            </Button>
+          )}
+        </Row>
+      ))}
+    </BoardCard>
+  );
+}

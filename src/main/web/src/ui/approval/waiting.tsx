@@ -1,0 +1,56 @@
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { JoinRequest } from '../../network';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { FlagRow, PersonFlag } from '../components/flag';
+import { present } from '../components/modal';
+import { useParley } from '../shared/context';
+import { startOver } from '../shared/route';
+import { t } from '../shared/texts';
+import { Step, WelcomeFrame } from '../welcome/frame';
+
+/** All that a newcomer sees until an admin has let her in. Then it opens her first group. */
+export function Waiting({ request: { network, state } }: { request: JoinRequest }): JSX.Element {
+  const parley = useParley();
+  const me = parley.me.value!;
+  useEffect(() => {
+    if (state === 'approved')
+      void parley.listed.arrive().then(chat => startOver(chat ? { at: 'chat', chat } : { at: 'list' }));
+  }, [state]);
+  const logOut = (): void =>
+    present(close => (
+      <Confirm
+        title={t('logOut.title')}
+        text={t('approval.logOut')}
+        action={t('logOut.go')}
+        danger
+        onConfirm={() => parley.account.remove()}
+        onClose={close}
+      />
+    ));
+  const shown = state === 'declined' ? state : 'waiting';
+  return (
+    <WelcomeFrame>
+      <Step
+        key={shown}
+        picture={<PersonFlag person={me} size={80} />}
+        lead={
+          network && (
+            <p class="join-lead quiet">
+              <bdi class="truncated">{network}</bdi>
+            </p>
+          )
+        }
+        title={t(`approval.${shown}`)}
+        text={t(`approval.${shown}.text`)}
+        footer={<Button onClick={logOut}>{t('logOut')}</Button>}
+      >
+        <div class="stack centered">
+          <small>{t('approval.askedAs', { name: me.name })}</small>
+          <FlagRow address={me.address} />
+        </div>
+      </Step>
+    </WelcomeFrame>
+  );
+}

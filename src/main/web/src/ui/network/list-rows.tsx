@@ -1,0 +1,35 @@
+import type { JSX } from 'preact';
+import { Badge } from '../components/badge';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { useParley } from '../shared/context';
+import { lazy } from '../shared/lazy';
+import { nameOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+
+const RequestsSheet = lazy(async () => (await import('../approval/requests')).RequestsSheet);
+
+/** The slim rows above the chats in a private network: who asks to join, and the way to its groups. */
+export function NetworkRows(): JSX.Element | null {
+  const { colleagues, conversations, network } = useParley();
+  const waiting = colleagues.waiting.value;
+  if (!network.value) return null;
+  return (
+    <>
+      {waiting[0] && (
+        <button type="button" class="folder-row" onClick={() => present(close => <RequestsSheet onClose={close} />)}>
+          <Icon name="clock" />
+          <span class="folder-name">{t('approval.asks', { count: waiting.length, name: nameOf(waiting[0]) })}</span>
+          <Badge>{waiting.length}</Badge>
+        </button>
+      )}
+      {conversations.value.length > 0 && (
+        <button type="button" class="folder-row" onClick={() => go({ at: 'groups' })}>
+          <Icon name="group" />
+          <span class="folder-name">{t('listed.browse')}</span>
+        </button>
+      )}
+    </>
+  );
+}

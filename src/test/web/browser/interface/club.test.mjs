@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { admin } from '../screens/admin.mjs';
+import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
+import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
+import { calls, visit } from './visit.mjs';
+
+const confirm = (page, name) => page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
+const called = (page, call) => page.waitForFunction(call => window.parley.calls.includes(call), call);
+
+test('a run of joins and leaves is one line, and the details of a listed group have no link', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await chat('Rowing club')(page);
+    await comings(page);
+    await see('left the group')(page);
+    assert.match(
+      await page.locator('.event-line').last().textContent(),
+      /and .?1.? more.? joined\. .* left the group\./,
+    );
+
+    await details('Rowing club')(page);
+    const link = page.getByRole('button', { name: 'Invite with a link' });
+    await link.waitFor();
+    await listed(page);
+    await link.waitFor({ state: 'detached' });
+  }));
+
+test('an admin declines one person and approves all others', () =>
+  visit('', { phone: true }, async page => {
+    await inNetwork({ role: 'admin' })(page);
+    await ask('Noor', 'Tom', 'Eve')(page);
+    await press('people ask to join')(page);
+    await press('Decline: Eve')(page);
+    await page.getByRole('heading', { name: /Decline .Eve/ }).waitFor();
+    await confirm(page, 'Decline');
+    await page.getByRole('heading', { name: /Decline .Eve/ }).waitFor({ state: 'detached' });
+    await press('Approve all')(page);
+    await confirm(page, 'Approve');
+    await page.getByRole('dialog').first().waitFor({ state: 'detached' });
+    assert.deepEqual(await calls(page), ['decline Eve', 'approve Noor Tom']);
+  }));
+
+test('a member passes on the poster’s link, and prints a page with only the poster', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await hasPoster(page);
+    await page.evaluate(() => (window.print = () => window.parley.calls.push('print')));
+    await goTo({ at: 'begin' })(page);
+    await press('Invite a friend')(page);
+    await press('Print poster')(page);
+    await called(page, 'print');
+    await page.emulateMedia({ media: 'print' });
+    assert.match(await page.locator('body').innerText(), /^Riverside Rowing\s+Scan this.*\s+https:\S+#join=\w+$/);
+    assert.ok((await page.locator('.poster .qr').boundingBox()).width > 400);
+  }));
+
+test('who carries on a group adds a new account only by ticking it', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await chat('Rowing club')(page);
+    await losesAdmin(page);
+    await press('Carry on')(page);
+    await confirm(page, 'Create new group');
+    await called(page, 'recreate 0');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+
+    await press('Carry on')(page);
+    await page.getByRole('checkbox', { name: /Ada/ }).check();
+    await confirm(page, 'Create new group');
+    await called(page, `recreate 0 0x${'5a'.repeat(20)}`);
+  }));
+
+test('the admin’s page begins with people and groups, and makes a group one for everybody', () =>
+  visit('#operator', { phone: true }, async page => {
+    await ask('Noor')(page);
+    await admin()(page);
+    await see('Juniors')(page);
+    const titles = await page.locator('.board h2').allTextContents();
+    assert.deepEqual(titles.slice(0, 2), ['Waiting for approval', 'People']);
+    assert.ok(titles.indexOf('Groups') < titles.indexOf('Parley is working'), titles.join());
+
+    await press('Juniors')(page);
+    await page.getByRole('switch', { name: 'Everybody joins automatically' }).click();
+    await page.getByRole('switch', { checked: true, name: 'Everybody joins automatically' }).waitFor();
+  }));

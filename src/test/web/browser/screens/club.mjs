@@ -1,0 +1,80 @@
+// Listed groups, the link with approval, and groups without an admin.
+import { admin } from './admin.mjs';
+import { noChats } from './links.mjs';
+import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
+
+export const ask =
+  (...names) =>
+  page =>
+    page.evaluate(names => window.parley.roster.ask(...names), names);
+
+export const request = state => page =>
+  page.evaluate(state => (window.parley.roster.request.value = { network: 'Riverside Rowing', state }), state);
+
+const noGroups = page => page.evaluate(() => (window.parley.roster.groups = []));
+const namesake = page => page.evaluate(() => window.parley.roster.addNamesake());
+export const hasPoster = page => page.evaluate(() => window.parley.links.forPoster());
+
+/** Makes the open chat a listed group. */
+export const listed = page =>
+  page.evaluate(() => {
+    const { conversation } = window.parley.opened.value;
+    conversation.value = { ...conversation.value, listed: true };
+  });
+
+/** Six members join the open group, and one leaves it. */
+export const comings = page =>
+  page.evaluate(() => {
+    const { messages, members } = window.parley.opened.value;
+    const lines = members.value.slice(1, 8).map(({ person }, i) => ({
+      id: `coming-${i}`,
+      author: person,
+      own: false,
+      time: messages.value.at(-1).time,
+      encrypted: false,
+      content: { type: 'member', change: i < 6 ? 'joined' : 'left' },
+    }));
+    messages.value = [...messages.value, ...lines];
+  });
+
+/** The open group loses its last admin, and Ada has a new account. */
+export const losesAdmin = page =>
+  page.evaluate(() => {
+    const { ada } = window.people;
+    const now = { ...ada, address: `0x${'5a'.repeat(20)}` };
+    window.parley.opened.value.withoutAdmin.value = { newAccounts: [{ before: ada, now }] };
+  });
+
+const asAdmin = inNetwork({ role: 'admin' });
+const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
+
+export default [
+  ['ask to join', '?welcome#join=poster', see('Ask to join')],
+  ['too many wait', '?welcome#join=crowded', see('try this link again later')],
+  ['waiting', '', steps(request('waiting'), see('has to let you in'))],
+  ['declined', '', steps(request('declined'), see('was a mistake'))],
+  ['somebody asks', '', steps(asAdmin, ask('Noor Haddad'), see('asks to join'))],
+  ['requests', '', steps(asAdmin, three, press('people ask to join'), see('Approve all'))],
+  [
+    'poster',
+    '',
+    steps(asAdmin, goTo({ at: 'begin' }), press('Invite a friend'), press(/^Poster/), see('Print poster')),
+  ],
+  ['browse', '', steps(inNetwork(), press('Browse groups'), see('Juniors'))],
+  ['search', '', steps(inNetwork(), page => page.getByRole('searchbox').fill('jun'), see('Groups to join'))],
+  ['no chats', '', steps(inNetwork(), noChats, see('Juniors'))],
+  ['no groups', '', steps(noGroups, inNetwork({ people: 1, role: 'admin' }), noChats, see('Create a group'))],
+  ['new group', '', steps(asAdmin, goTo({ at: 'create' }), see('Everybody joins automatically'))],
+  ['chat', '', steps(inNetwork(), chat('Rowing club'), listed, comings, see('left the group'))],
+  [
+    'details',
+    '',
+    steps(inNetwork(), details('Rowing club'), listed, page =>
+      page.locator('.details').getByText('Open to everybody').waitFor(),
+    ),
+  ],
+  ['no admin', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, see('no admin any more'))],
+  ['carry on', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Carry on'), see('these new accounts'))],
+  ['admin', '#operator', steps(ask('Noor Haddad', 'Tom'), admin(), namesake, see('with the same name'))],
+  ['group of an admin', '#operator', steps(admin(), press('Boat repairs'), dialog)],
+];
