@@ -74,6 +74,10 @@ export class ListedActions implements ListedGroups {
     await store.tables.network.change('current', old =>
       old?.asked === undefined ? old : { ...old, asked: undefined },
     );
-    return changes?.groupsForEveryone.find(id => store.tables.chat.at(id).peek()?.role);
+    const joined = (changes?.groupsForEveryone ?? [])
+      .flatMap(id => store.tables.chat.at(id).peek() ?? [])
+      .filter(({ role }) => role);
+    // A newcomer can say hello only in an ordinary group.
+    return (joined.find(({ kind }) => kind === 'group') ?? joined[0])?.id;
   }
 }
