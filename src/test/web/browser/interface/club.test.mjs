@@ -76,9 +76,9 @@ test('the admin’s page begins with people and groups, and makes a group one fo
     await ask('Noor')(page);
     await admin()(page);
     await see('Juniors')(page);
+    await see('Parley is working')(page);
     const titles = await page.locator('.board h2').allTextContents();
-    assert.deepEqual(titles.slice(0, 2), ['Waiting for approval', 'People']);
-    assert.ok(titles.indexOf('Groups') < titles.indexOf('Parley is working'), titles.join());
+    assert.deepEqual(titles.slice(0, 3), ['Waiting for approval', 'People', 'Groups']);
 
     await press('Juniors')(page);
     await page.getByRole('switch', { name: 'Everybody joins automatically' }).click();

@@ -51,11 +51,11 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
         <Requests />
         <People admin={admin} network={network} />
         <Namesakes admin={admin} network={network} />
-        <Invitations network={network} />
-        {overview && <Outsiders admin={admin} overview={overview} />}
+        <Groups />
       </div>
       <div class="stack">
-        <Groups />
+        <Invitations network={network} />
+        {overview && <Outsiders admin={admin} overview={overview} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
       </div>
       {!isAlarming(summary) && <NetworkSummary {...summary} />}

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Parley, Person } from '../../model';
-import { Button } from '../components/button';
+import { Button, IconButton } from '../components/button';
 import { Confirm } from '../components/confirm';
 import { FlagRow, PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
@@ -66,9 +66,7 @@ export function RequestRow({ person }: { person: Person }): JSX.Element {
       label={<Name person={person} />}
       detail={person.tag ? t('approval.sameName') : <FlagRow address={person.address} size={10} />}
     >
-      <Button look="destructive" compact aria-label={`${t('approval.decline')}: ${name}`} onClick={decline}>
-        {t('approval.decline')}
-      </Button>
+      <IconButton icon="close" label={`${t('approval.decline')}: ${name}`} onClick={decline} />
       <Button
         look="soft"
         compact
