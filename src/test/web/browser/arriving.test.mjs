@@ -1,30 +1,18 @@
 // From an invite link into the club, with Chromium's virtual authenticator in place of a phone's sensor.
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
-import { createServer, get, request } from 'node:http';
+import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { after, afterEach, before, test } from 'node:test';
 import { Node, privateNetwork, terminalUser } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
-import { asInstalled, INSTAGRAM, IPHONE } from './phones.mjs';
-
+import { asInstalled, INSTAGRAM, IPHONE, phoneWithPasskeys, withHostName } from './phones.mjs';
 import { photo } from './test-media.mjs';
 import { addressOf, chatRow, confirm, openAdvanced, openPage, press, start } from './user.mjs';
 
 const [node] = await privateNetwork(new Node('first', { PARLEY_NETWORK_NAME: 'Riverside' }));
 
-/** An IP address cannot have passkeys, and the node redirects localhost to one. So this server hides that name. */
-const proxy = createServer((incoming, answer) => {
-  const { host: _, ...headers } = incoming.headers;
-  const outgoing = request(node.plainUrl + incoming.url, { method: incoming.method, headers }, response =>
-    response.pipe(answer.writeHead(response.statusCode, response.headers)),
-  );
-  incoming.pipe(outgoing.on('error', () => answer.destroy()));
-  answer.on('close', () => outgoing.destroy());
-});
-await once(proxy.listen(0, '127.0.0.1'), 'listening');
-const home = `http://localhost:${proxy.address().port}/`;
+const home = await withHostName(node);
 
 let browser, link;
 before(async () => {
@@ -35,10 +23,7 @@ before(async () => {
   browser = await launch({ full: true });
 });
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
-after(async () => {
-  await browser?.close();
-  proxy.close();
-});
+after(() => browser?.close());
 
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
 const inJuniors = page => page.locator('.chat-header h1', { hasText: 'Juniors' }).waitFor();
@@ -46,49 +31,6 @@ const openPhone = (address, options) => openPage(browser, address, { phone: true
 
 const manifestOf = page =>
   page.evaluate(async () => (await fetch(document.querySelector('link[rel=manifest]').href)).json());
-
-/** A phone that keeps passkeys. `taps` counts the presses in the page and on the sensor. */
-async function phoneWithPasskeys({ hasPrf = true, permissions } = {}) {
-  // A profile that is not on disk cannot subscribe to pushes.
-  const expectedErrors = /^Failed to load resource|Push API in incognito mode/;
-  const page = await openPhone('about:blank', { permissions, expectedErrors });
-  const session = await page.context().newCDPSession(page);
-  await session.send('WebAuthn.enable');
-  const { authenticatorId } = await session.send('WebAuthn.addVirtualAuthenticator', {
-    options: {
-      protocol: 'ctap2',
-      ctap2Version: 'ctap2_1',
-      transport: 'internal',
-      hasResidentKey: true,
-      hasUserVerification: true,
-      isUserVerified: true,
-      defaultBackupEligibility: true,
-      defaultBackupState: true,
-      hasPrf,
-    },
-  });
-  const phone = {
-    page,
-    taps: 0,
-    passkeys: async () => (await session.send('WebAuthn.getCredentials', { authenticatorId })).credentials,
-    /** Plays another browser with the same keychain. A copied passkey would lose its PRF. */
-    async openAnew(address) {
-      await page.goto('about:blank');
-      await session.send('Storage.clearDataForOrigin', { origin: new URL(home).origin, storageTypes: 'all' });
-      phone.taps = 0;
-      await page.goto(address);
-    },
-  };
-  for (const event of ['credentialAdded', 'credentialAsserted']) session.on(`WebAuthn.${event}`, () => phone.taps++);
-  await page.exposeFunction('tapped', () => phone.taps++);
-  await page.addInitScript(() => {
-    addEventListener('pointerdown', () => window.tapped());
-    // The virtual authenticator accepts a suggestion at once, as no user does.
-    if (window.PublicKeyCredential && location.search !== '?suggest')
-      PublicKeyCredential.isConditionalMediationAvailable = async () => false;
-  });
-  return phone;
-}
 
 async function join(page, name) {
   await page.getByLabel('Your name').fill(name);
@@ -104,7 +46,7 @@ async function wordsShown(page) {
 }
 
 test('a newcomer is in the group with notifications on after three taps, and a second browser needs two', async () => {
-  const phone = await phoneWithPasskeys({ permissions: ['notifications'] });
+  const phone = await phoneWithPasskeys(browser, { permissions: ['notifications'] });
   const { page } = phone;
   await page.goto(link);
   await page.getByText(/A group in .Riverside/).waitFor();
@@ -141,7 +83,7 @@ test('a newcomer is in the group with notifications on after three taps, and a s
 });
 
 test('a join that fails makes one passkey, which opens no account before the join has succeeded', async () => {
-  const phone = await phoneWithPasskeys();
+  const phone = await phoneWithPasskeys(browser);
   const { page } = phone;
   await page.route('**/join', route => route.fulfill({ status: 400, json: { code: 'bad_request' } }));
   await page.goto(link);
@@ -162,7 +104,7 @@ test('a join that fails makes one passkey, which opens no account before the joi
 });
 
 test('without a PRF the newcomer gets words, and the chosen photo is published', async () => {
-  const { page } = await phoneWithPasskeys({ hasPrf: false });
+  const { page } = await phoneWithPasskeys(browser, { hasPrf: false });
   await page.goto(link);
   await page.locator('input[type=file]').setInputFiles(await photo(page, 400, 300));
   await page.getByRole('button', { name: 'Change photo' }).waitFor();

@@ -1,14 +1,19 @@
 // A newcomer gets from a club's poster into its groups. Each test goes on where the one before has ended.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { Node, privateNetwork } from '../nodes.mjs';
+import { Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { launch } from './browser.mjs';
-import { chatRow, openPage, press, sees, write } from './user.mjs';
+import { asInstalled, IPHONE, phoneWithPasskeys, withHostName } from './phones.mjs';
+import { chatRow, confirm, openPage, press, sees, write } from './user.mjs';
 
-const [{ firstLink }] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
+const [node] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
+const home = await withHostName(node);
 
-let browser, ada, mara, poster;
-before(async () => (browser = await launch()));
+const atHome = link => home + /#join=[\w-]+/.exec(link)[0];
+const manage = (...words) => quickCommand(['network', ...words, '--data', node.data, '--node', node.plainUrl]);
+
+let browser, ada, iphone, mara, poster;
+before(async () => (browser = await launch({ full: true })));
 after(() => browser?.close());
 
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
@@ -24,10 +29,11 @@ async function createGroup(title, ...switches) {
 }
 
 test('the first admin lands in General, makes two more groups, and gets the poster’s link', async () => {
-  ada = await openPage(browser, firstLink);
+  ada = await openPage(browser, atHome(node.firstLink), { permissions: ['notifications'] });
   await ada.getByLabel('Your name').fill('Ada');
   await ada.getByLabel('Name of your team or club').fill('Riverside Rowing');
   await press(ada, 'Create network');
+  await confirm(ada, 'Not now');
   await opened(ada, 'General');
   await write(ada, 'Welcome aboard');
   await createGroup('News', 'Everybody joins automatically', 'Only admins post');
@@ -40,11 +46,17 @@ test('the first admin lands in General, makes two more groups, and gets the post
   await ada.getByRole('dialog', { name: 'Poster' }).getByRole('button', { name: 'Copy link' }).click();
   await ada.getByText('Link copied').last().waitFor();
   poster = await ada.evaluate(() => navigator.clipboard.readText());
+  assert.equal(atHome(await manage('invite', '--approval')), poster);
   await ada.reload();
 });
 
-test('a newcomer on a phone asks to join, and still waits after a reload', async () => {
-  mara = await openPage(browser, poster, { phone: true });
+test('a newcomer asks to join in the app that she has installed, and still waits after a reload', async () => {
+  iphone = await phoneWithPasskeys(browser, { userAgent: IPHONE, permissions: ['notifications'] });
+  mara = iphone.page;
+  await mara.goto(poster);
+  await mara.getByText('First add the app to your Home Screen').waitFor();
+  await mara.addInitScript(asInstalled);
+  await iphone.openAnew(poster);
   await mara.getByLabel('Your name').fill('Mara');
   await press(mara, 'Ask to join');
   await heading(mara, 'Waiting for approval');
@@ -58,6 +70,7 @@ test('the admin approves, and the newcomer is in General and News with what was 
   await press(ada, /Mara. asks to join/);
   await press(ada, 'Approve: Mara');
 
+  await confirm(mara, 'Turn on notifications');
   await opened(mara, 'General');
   await mara
     .locator('.chat-header')
@@ -81,4 +94,50 @@ test('she taps Juniors, and is in', async () => {
     .locator('.log')
     .getByText(/Mara.? joined\./)
     .waitFor();
+});
+
+test('another browser of hers has all three groups after two taps', async () => {
+  await iphone.openAnew(home);
+  await press(mara, 'I’m already a member');
+
+  await chatRow(mara, 'Training is at six').waitFor({ state: 'attached' });
+  assert.equal(iphone.taps, 2);
+  await confirm(mara, 'Not now');
+  for (const title of ['General', 'News']) await chatRow(mara, title).waitFor();
+});
+
+test('with a link without approval, three taps lead to General’s history with notifications on', async () => {
+  const phone = await phoneWithPasskeys(browser, { permissions: ['notifications'] });
+  const ben = phone.page;
+  await ben.goto(atHome(await manage('invite')));
+  await ben.getByLabel('Your name').fill('Ben');
+  await press(ben, /^Join/);
+  await confirm(ben, 'Turn on notifications');
+
+  await sees(ben, 'Welcome aboard');
+  // A real browser asks for its permission too, which is a fourth.
+  assert.equal(phone.taps, 3);
+  await ben.context().close();
+});
+
+test('the only admin loses everything, and comes back while nobody else is there', async () => {
+  await Promise.all([ada.context().close(), mara.goto('about:blank')]);
+  ada = await openPage(browser, atHome(await manage('replace', 'Ada', '--yes')), { permissions: ['notifications'] });
+  await ada.getByLabel('Your name').fill('Ada');
+  await press(ada, /^(Join|Continue)/);
+  await confirm(ada, 'Not now');
+
+  await chatRow(ada, 'Juniors').waitFor();
+  await chatRow(ada, 'News').click();
+  await write(ada, 'I am back');
+  await chatRow(ada, 'General').click();
+  await ada
+    .locator('.log')
+    .getByText(/will follow/)
+    .first()
+    .waitFor();
+
+  await mara.goto(home);
+  await sees(ada, 'Hello everybody');
+  await chatRow(mara, 'I am back').waitFor();
 });
