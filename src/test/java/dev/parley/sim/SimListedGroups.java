@@ -138,7 +138,9 @@ final class SimListedGroups {
               case ADD_LINK -> Draft.add(node, roster.newKey().address(), Role.INVITATION);
               case APPOINT_SENIOR, APPOINT -> Draft.add(node, task.person(), Role.ADMIN);
               case DEMOTE -> Draft.add(node, task.person(), Role.MEMBER);
-              case REMOVE -> Draft.remove(node, task.person(), Role.MEMBER);
+              case CONFIRM ->
+                  new Draft(node, OpType.CONFIGURE, node.address(), Role.MEMBER, Terms.NONE, null);
+              case REMOVE, REMOVE_STRANGER -> Draft.remove(node, task.person(), Role.MEMBER);
             })
             .in(task.chat());
     Consumer<MemberOp> count = op -> roster.count("upkeep", op);

@@ -61,17 +61,21 @@ public record ListedGroup(
    * An op that the node which maintains a group must sign.
    *
    * @param create the id of the group's create
-   * @param person null for {@link Action#ADD_LINK}
+   * @param person null if it is about nobody
    */
   public record Task(Hash chat, ChatKind kind, Hash create, Action action, Address person) {}
 
   /** What such an op does. */
   public enum Action {
     ADD_LINK,
+    /** Its op changes nothing, but ends the power of admins who have left. */
+    CONFIRM,
     /** Its op names only the create, so it is senior to all admins whom people appoint. */
     APPOINT_SENIOR,
     APPOINT,
     DEMOTE,
-    REMOVE
+    REMOVE,
+    /** Removes a key that the roster does not know, or that waits for approval. */
+    REMOVE_STRANGER
   }
 }

@@ -3,6 +3,8 @@ package dev.parley.node.network;
 import dev.parley.base.async.Alarm;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.Change;
+import dev.parley.client.JoinBudget;
+import dev.parley.client.ManyJoinsException;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Committed;
@@ -48,6 +50,7 @@ final class ListedGroupUpkeep {
   private final P2pClient peers;
   private final Alarm alarm;
   private final Set<Hash> changed = new HashSet<>();
+  private final JoinBudget strangers = new JoinBudget();
   private boolean isAllChanged = true;
   private boolean isRunning;
   private boolean runsAgain;
@@ -149,12 +152,27 @@ final class ListedGroupUpkeep {
     return switch (task.action()) {
       case ADD_LINK ->
           ops.make(Change.invite(ListedGroupOps.linkKey(task.chat()).address(), Terms.NONE));
+      case CONFIRM -> ops.make(Change.configure(Terms.NONE));
       case APPOINT_SENIOR ->
           ops.makeAfter(task.create(), task.kind(), Change.add(task.person(), Role.ADMIN));
       case APPOINT -> ops.make(Change.add(task.person(), Role.ADMIN));
       case DEMOTE -> ops.make(Change.add(task.person(), Role.MEMBER));
       case REMOVE -> ops.make(Change.remove(task.person(), Role.MEMBER));
+      case REMOVE_STRANGER ->
+          mayRemoveStranger()
+              ? ops.make(Change.remove(task.person(), Role.MEMBER))
+              : Future.succeededFuture();
     };
+  }
+
+  /** A removal keeps the join that it names for good, so a flood is left to an admin's undo. */
+  private boolean mayRemoveStranger() {
+    try {
+      strangers.spend(1, node.clock().millis());
+      return true;
+    } catch (ManyJoinsException e) {
+      return false;
+    }
   }
 
   private void report(Throwable failure) {

@@ -1,7 +1,9 @@
 package dev.parley.node.http.api;
 
 import dev.parley.crypto.Consent;
+import dev.parley.crypto.ListedGroupOps;
 import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.WriterClient;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
@@ -65,6 +67,10 @@ public final class GroupOpsApi {
     Hash chat = call.chatParameter();
     boolean untilDurable = call.query().untilDurable();
     Address user = call.credentials().user();
+    if (user.equals(ListedGroupOps.linkKey(chat).address())) {
+      // Anybody can compute this key, and bring it into the network. Only the node signs with it.
+      throw HttpError.by(Refusal.NOT_INVITED);
+    }
     OpsBody body = OpsBody.read(call.body(), chat, user, call.credentials().node());
     authority.chargeBatch(call, body.ops().size());
     new Batch(call, body, untilDurable).verifyFrom(0);

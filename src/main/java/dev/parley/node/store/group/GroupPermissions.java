@@ -84,10 +84,7 @@ final class GroupPermissions {
     if (isForRoster && group.group().kind() != ChatKind.NETWORK) {
       return Refusal.INVALID;
     }
-    boolean addsLink = op.type() == OpType.ADD && op.role() == Role.INVITATION;
-    if (addsLink && group.group().isListed() && !author.rank().op().equals(group.created())) {
-      return Refusal.INVALID;
-    }
+
     // The present title could win against a new one.
     if (!findPast(group) || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
       return Refusal.STALE_PREV;

@@ -77,7 +77,7 @@ public final class HandBackPermissions {
     if (rows.row(create.chat()) != null) {
       return Refusal.EXISTS;
     }
-    if (!ListedRules.mayCreate(roster, GroupOp.of(create))) {
+    if (!ListedRules.isByNodeIfItMustBe(rows, roster, create.chat(), GroupOp.of(create))) {
       return Refusal.INVALID;
     }
     return isAuthorAdmitted(create) ? null : Refusal.NOT_ADMIN;
@@ -166,7 +166,7 @@ public final class HandBackPermissions {
     if (GroupOp.of(op).isGivingUp()) {
       return revocableBy(op).findAny().isPresent() ? null : Refusal.NOT_MEMBER;
     }
-    if (!isByAdmin(op)) {
+    if (!isByAdmin(op) || !ListedRules.isByNodeIfItMustBe(rows, roster, chat, GroupOp.of(op))) {
       return Refusal.NOT_ADMIN;
     }
     boolean isComplete =
@@ -215,7 +215,11 @@ public final class HandBackPermissions {
     GroupOp it = GroupOp.of(op);
     if (op.role().isLimited()) {
       return rows.limited(op.chat(), op.author())
-          .filter(add -> add.isOpen() && add.isRemovedBy(it) && !rows.group(op.chat()).isListed())
+          .filter(
+              add ->
+                  add.isOpen()
+                      && add.isRemovedBy(it)
+                      && !Invitations.hasPublicKey(rows, roster, op.chat(), add))
           .map(LimitedAdd::id);
     }
     return Stream.ofNullable(rows.member(op.chat(), op.author()).membership())

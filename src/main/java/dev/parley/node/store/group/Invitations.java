@@ -6,6 +6,7 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Grant;
@@ -57,6 +58,11 @@ public final class Invitations {
     return Stream.concat(rows.limited(chat, op.target()), rows.madeBy(chat, op.target()))
         .filter(add -> add.isEndedBy(op))
         .iterator();
+  }
+
+  /** Whether all members can compute the key of a link. Such a key must not end its link. */
+  static boolean hasPublicKey(GroupRows rows, RosterRows roster, Hash chat, LimitedAdd link) {
+    return chat.equals(roster.id()) ? roster.needsApproval(link.id()) : rows.group(chat).isListed();
   }
 
   State state(Hash chat, LimitedAdd add) {

@@ -53,8 +53,7 @@ final class LimitedPermissions {
 
   /** The outcome if the op is not to be stored, otherwise null. */
   Outcome check(LimitedAdd add) {
-    boolean isListed = rows.group(chat).isListed();
-    if (add.isRemovedBy(op) && !isListed) {
+    if (add.isRemovedBy(op) && !Invitations.hasPublicKey(rows, roster, chat, add)) {
       return add.isOpen() ? null : Outcome.known(op.id(), add.until());
     }
     if (!add.permits(op)) {
@@ -68,7 +67,7 @@ final class LimitedPermissions {
       return Outcome.known(op.id(), op.hlc());
     }
     Refusal refusal;
-    if (isListed) {
+    if (rows.group(chat).isListed()) {
       ListedRules rules = ListedRules.of(rows, roster, chat);
       refusal = rules == null ? Refusal.NOT_INVITED : rules.joinRefusal(add, op);
     } else {

@@ -33,6 +33,9 @@ public final class ListedGroups {
   /** The most tasks in one answer. */
   private static final int MAX_TASKS = 200;
 
+  /** Of one group. A flood of them must not crowd out the other tasks. */
+  private static final int STRANGERS_AT_ONCE = 20;
+
   /** A join of a group can arrive before the join of the network, or before the approval. */
   private static final long GRACE_MS = 60_000;
 
@@ -122,8 +125,9 @@ public final class ListedGroups {
   /** Returns false if the group may need more tasks in a moment. */
   private boolean addTasks(
       Hash chat, ListedRules rules, Map<Address, Person> people, List<Task> tasks) {
-    Optional.ofNullable(rules.linkTask()).ifPresent(tasks::add);
+    Optional.ofNullable(rules.groupTask()).ifPresent(tasks::add);
     boolean isComplete = true;
+    int strangers = 0;
     for (Iterator<Map.Entry<Address, MemberRow>> all = rows.userRows(chat).iterator();
         all.hasNext(); ) {
       if (tasks.size() >= MAX_TASKS) {
@@ -138,18 +142,14 @@ public final class ListedGroups {
           people.computeIfAbsent(
               user.getKey(),
               key -> new Person(roster.standing(key), ListedRules.keysOf(roster, key)));
-      if (mayBeEarly(member, person.standing())) {
+      boolean isStranger = ListedRules.isUnknown(person.standing());
+      if (isStranger && nowMs.getAsLong() - Hlc.physicalMs(member.since()) < GRACE_MS) {
         isComplete = false;
-      } else {
+      } else if (!isStranger || strangers++ < STRANGERS_AT_ONCE) {
         Optional.ofNullable(rules.taskFor(member, person.standing(), person.keys()))
             .ifPresent(tasks::add);
       }
     }
     return isComplete;
-  }
-
-  private boolean mayBeEarly(MemberRow member, Standing standing) {
-    return (standing == Standing.STRANGER || standing == Standing.WAITING)
-        && nowMs.getAsLong() - Hlc.physicalMs(member.since()) < GRACE_MS;
   }
 }

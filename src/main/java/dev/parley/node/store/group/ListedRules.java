@@ -21,6 +21,8 @@ import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
 import dev.parley.protocol.Term;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +42,9 @@ final class ListedRules {
 
   /** The depth of an op that names only the create. */
   private static final int SENIOR_DEPTH = 1;
+
+  /** The depth of the founder's add. The node's later adds of admins are for new keys. */
+  private static final int FOUNDER_DEPTH = 2;
 
   private final GroupRows rows;
   private final RosterRows roster;
@@ -68,9 +73,17 @@ final class ListedRules {
         : new ListedRules(rows, roster, chat, group, create.author());
   }
 
-  /** False for the create of a listed group by a key that is no node. */
-  static boolean mayCreate(RosterRows roster, GroupOp op) {
-    return !op.isCreate() || !op.terms().has(Term.LISTED) || roster.isOrWasNode(op.author());
+  /**
+   * Whether a client may bring an op that only a node may sign: the create of a listed group, or a
+   * link into one. True for all other ops.
+   */
+  static boolean isByNodeIfItMustBe(GroupRows rows, RosterRows roster, Hash chat, GroupOp op) {
+    if (op.isCreate()) {
+      return !op.terms().has(Term.LISTED) || roster.isOrWasNode(op.author());
+    }
+    ListedRules listed =
+        op.type() == OpType.ADD && op.role() == Role.INVITATION ? of(rows, roster, chat) : null;
+    return listed == null || listed.node.equals(op.author());
   }
 
   Address node() {
@@ -182,6 +195,10 @@ final class ListedRules {
     if (link.ended()) {
       return Refusal.INVITATION_REVOKED;
     }
+    if (roster.standing(newcomer) == Standing.ADMIN) {
+      // The group's own admins can reach each of the limits on purpose.
+      return null;
+    }
     if (isBanned(keysOf(roster, newcomer))) {
       return Refusal.NEWCOMER_REMOVED;
     }
@@ -202,9 +219,20 @@ final class ListedRules {
     return Stream.concat(Stream.of(key), roster.retired().earlierKeys(key).stream()).toList();
   }
 
-  /** The task that gives the group an open link; null if it has one. */
-  Task linkTask() {
-    return link() == null ? task(Action.ADD_LINK, null) : null;
+  /** What the node must do about the group as a whole; null for nothing. */
+  Task groupTask() {
+    if (link() == null) {
+      return task(Action.ADD_LINK, null);
+    }
+    boolean hasFormerAdmin =
+        rows.leftAfter(chat, new Seniority(0, group.created())).findAny().isPresent();
+    return hasFormerAdmin && !hasSignedLast() ? task(Action.CONFIRM, null) : null;
+  }
+
+  /** Then another op of the node would be after nothing more. */
+  private boolean hasSignedLast() {
+    MemberOp head = group.heads().size() == 1 ? rows.op(chat, group.heads().get(0)) : null;
+    return head != null && head.author().equals(node);
   }
 
   /**
@@ -215,24 +243,62 @@ final class ListedRules {
   Task taskFor(MemberRow member, Standing standing, List<Address> keys) {
     Address key = keys.get(0);
     boolean isSenior = member.isAdmin() && member.rank().depth() == SENIOR_DEPTH;
+    if (isUnknown(standing)) {
+      return task(Action.REMOVE_STRANGER, key);
+    }
     if (!standing.isPerson() || isBanned(keys)) {
       return task(Action.REMOVE, key);
     }
     if (isSenior != (standing == Standing.ADMIN)) {
       return task(isSenior ? Action.DEMOTE : Action.APPOINT_SENIOR, key);
     }
-    return inheritsAdmin(member, keys) ? task(Action.APPOINT, key) : null;
+    if (isSenior || member.membership() == null) {
+      return null;
+    }
+    List<Grant> asAdmin = member.membership().grants().stream().filter(Grant::isAdmin).toList();
+    List<Address> earlier = keys.subList(1, keys.size());
+    if (asAdmin.isEmpty()) {
+      return wasAppointed(earlier) ? task(Action.APPOINT, key) : null;
+    }
+    // An undo may have made the appointment of the old key void.
+    boolean hasInherited =
+        member.isAdmin() && asAdmin.stream().filter(Grant::isOpen).allMatch(this::isInherited);
+    return hasInherited && !wasAppointed(earlier) ? task(Action.DEMOTE, key) : null;
   }
 
-  /** Whether a new key lacks the role that its owner had until the node removed the old key. */
-  private boolean inheritsAdmin(MemberRow member, List<Address> keys) {
-    Membership old = lastMembership(keys.subList(1, keys.size()));
-    return old != null
-        && member.membership() != null
-        && member.membership().grants().stream().noneMatch(Grant::isAdmin)
-        && old.grants().stream()
-            .filter(grant -> grant.isAdmin() && grant.place().depth() > SENIOR_DEPTH)
-            .anyMatch(grant -> grant.isOpen() || isRemovedByNode(grant));
+  /** Whether no op of the roster has let a key in, or put it out. */
+  static boolean isUnknown(Standing standing) {
+    return standing == Standing.STRANGER || standing == Standing.WAITING;
+  }
+
+  private boolean isInherited(Grant grant) {
+    return grant.by().equals(node) && grant.place().depth() > FOUNDER_DEPTH;
+  }
+
+  /**
+   * Whether the last of a person's keys in the group was an admin by the will of people, until the
+   * node removed it.
+   */
+  private boolean wasAppointed(List<Address> keys) {
+    for (Address key : keys) {
+      Membership its = rows.member(chat, key).membership();
+      if (its == null || its.grants().isEmpty()) {
+        continue;
+      }
+      List<Grant> last =
+          its.grants().stream()
+              .filter(grant -> grant.isAdmin() && grant.place().depth() > SENIOR_DEPTH)
+              .filter(
+                  grant ->
+                      its.isMember()
+                          ? grant.isOpen()
+                          : grant.until() == its.removedAt() && isRemovedByNode(grant))
+              .toList();
+      if (last.isEmpty() || !last.stream().allMatch(this::isInherited)) {
+        return !last.isEmpty();
+      }
+    }
+    return false;
   }
 
   private Task task(Action action, Address person) {

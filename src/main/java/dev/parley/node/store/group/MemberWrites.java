@@ -159,13 +159,15 @@ public final class MemberWrites {
 
   /** The outcome for a client's op that is not to be stored, otherwise null. */
   private Outcome check(Hash chat, GroupOp op, boolean undo) {
-    if (!ListedRules.mayCreate(rosterRows, op)) {
+    if (!ListedRules.isByNodeIfItMustBe(groups, rosterRows, chat, op)) {
       return Outcome.refused(op.id(), Refusal.INVALID);
     }
     boolean isReplaying = postponed.containsKey(chat);
     LimitedAdd add = LimitedPermissions.namedAdd(groups, chat, op);
     boolean isLimited =
-        add != null && groups.role(chat, op.author()) != Role.ADMIN && !op.isSteppingDown();
+        add != null
+            && (add.permits(op) && groups.group(chat).isListed()
+                || groups.role(chat, op.author()) != Role.ADMIN && !op.isSteppingDown());
     Outcome outcome =
         isLimited
             ? new LimitedPermissions(groups, invitations, rosterRows, chat, op).check(add)

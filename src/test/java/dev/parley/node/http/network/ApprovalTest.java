@@ -1,5 +1,6 @@
 package dev.parley.node.http.network;
 
+import static dev.parley.Wait.await;
 import static dev.parley.node.http.network.PrivateNode.change;
 import static dev.parley.node.http.network.PrivateNode.join;
 import static dev.parley.node.http.network.PrivateNode.op;
@@ -7,10 +8,15 @@ import static dev.parley.node.http.network.PrivateNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.Consent;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.WriterClient;
 import dev.parley.node.http.TestUser;
 import dev.parley.node.http.network.PrivateNode.Link;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
@@ -145,5 +151,28 @@ class ApprovalTest {
     change(ada, network.roster, OpType.ADD, mara.address(), Role.MEMBER, Terms.NONE);
 
     assertThat(join(late, poster).status()).isEqualTo(202);
+  }
+
+  @Test
+  void a_member_cannot_end_the_link_although_he_can_compute_its_key() {
+    TestUser key = poster.key();
+    MemberOp end =
+        op(
+            key,
+            network.roster,
+            OpType.REMOVE,
+            key.address(),
+            Role.INVITATION,
+            Terms.NONE,
+            List.of(poster.add()));
+    MemberOp stamped = signed(key, end).stamped(Hlc.of(System.currentTimeMillis() - 1_000, 0));
+    await(
+        new WriterClient(
+                network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)
+            .handBack(network.member().address(), List.of(stamped)));
+
+    TestUser.Reply reply = join(network.stranger(), poster);
+
+    assertThat(reply.status()).as(reply.body()).isEqualTo(202);
   }
 }

@@ -8,6 +8,7 @@ import static dev.parley.node.http.network.PrivateNode.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.ListedGroupOps;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.MembersPage;
@@ -33,6 +34,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -545,5 +548,183 @@ class ListedGroupsTest {
     }
 
     awaitRole(ada, Role.ADMIN);
+  }
+
+  /** A join by the open link, whose key anybody can compute. */
+  private MemberOp forgedJoin(Link link, TestUser user) {
+    return signed(
+        link.key(),
+        op(
+            link.key(),
+            juniors,
+            OpType.ADD,
+            user.address(),
+            Role.MEMBER,
+            Terms.NONE,
+            List.of(link.add())));
+  }
+
+  private static MemberOp dated(MemberOp op, long agoMs) {
+    return op.stamped(Hlc.of(System.currentTimeMillis() - agoMs, 0));
+  }
+
+  private static void handBack(TestUser caller, List<MemberOp> ops) {
+    await(
+        new WriterClient(
+                network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)
+            .handBack(
+                caller.address(), ops.stream().<SignedRecord>map(op -> dated(op, 1_000)).toList()));
+  }
+
+  /** Waits until the node has nothing left to sign in the group. */
+  private void awaitUpkeep() {
+    Query.UpkeepOf query = new Query.UpkeepOf(network.node.key.address(), List.of(juniors.id()));
+    await()
+        .until(
+            () ->
+                this.<ListedGroup.Upkeep>ask(reader -> reader.upkeep(query))
+                    .equals(new ListedGroup.Upkeep(List.of(), List.of())));
+  }
+
+  @Test
+  void an_admin_cannot_close_the_group_by_making_the_key_of_the_open_link_an_admin() {
+    TestUser key = openLink().key();
+    change(ben, juniors, OpType.ADD, key.address(), Role.ADMIN, Terms.NONE);
+    // As his successor, the key is a person, and the node does not remove it.
+    if (network.send(ben, network.leave(ben, key)).status() == 202) {
+      awaitRole(ben, null);
+      awaitUpkeep();
+    }
+
+    enter(ada);
+  }
+
+  @Test
+  void an_admin_cannot_use_up_the_joins_of_an_admin_of_the_network() {
+    Link link = openLink();
+    List<MemberOp> ops = new ArrayList<>();
+    Stream.generate(() -> forgedJoin(link, ada)).limit(3).forEach(ops::add);
+    List<Hash> prev =
+        Stream.concat(members().heads().stream(), ops.stream().map(MemberOp::key)).toList();
+    ops.add(
+        signed(ben, op(ben, juniors, OpType.REMOVE, ada.address(), Role.MEMBER, Terms.NONE, prev)));
+
+    handBack(ben, ops);
+    awaitUpkeep();
+
+    Reply reply = tryToEnter(ada);
+
+    assertThat(reply.status()).as(reply.body()).isIn(200, 202);
+  }
+
+  @Test
+  void a_link_into_a_listed_group_is_not_taken_as_a_hand_back_either() {
+    Address key = network.stranger().address();
+    handBack(
+        ben,
+        List.of(
+            signed(
+                ben,
+                op(
+                    ben,
+                    juniors,
+                    OpType.ADD,
+                    key,
+                    Role.INVITATION,
+                    Terms.NONE,
+                    members().heads()))));
+
+    assertThat(ben.now().get("/groups/" + juniors.id() + "/invitations").body())
+        .doesNotContain(key.toString());
+  }
+
+  @Test
+  void a_member_cannot_put_others_into_a_group_with_the_key_of_the_open_link() {
+    Link link = openLink();
+    network.send(mara, network.leave(mara, link.key()));
+    TestUser victim = network.member();
+
+    network.send(link.key(), forgedJoin(link, victim));
+
+    assertThat(roleOf(victim)).isNull();
+  }
+
+  @Test
+  void the_node_removes_only_so_many_strangers_a_day_and_goes_on_with_the_rest_of_its_work() {
+    long ago = System.currentTimeMillis() - 300_000;
+    ListedGroupOps signer = new ListedGroupOps(network.node.id);
+    ListedGroupOps.Draft draft =
+        new ListedGroupOps.Draft(
+            ChatKind.GROUP, Bytes.of(new byte[Limits.NONCE_BYTES]), "Flooded", Terms.NONE);
+    List<MemberOp> ops =
+        new ArrayList<>(signer.create(network.node.key, draft, ben.address(), ago));
+    Hash chat = ops.get(0).chat();
+    for (int i = 0; i < 230; i++) {
+      ops.add(
+          signer.join(chat, ChatKind.GROUP, ops.get(1).key(), SigningKey.random().address(), ago));
+    }
+    Supplier<ListedGroup> group =
+        () -> ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), chat)));
+
+    network.node.store(
+        ops.stream().<SignedRecord>map(op -> op.stamped(Hlc.of(ago, 0))).toList(),
+        Submission.Source.REPLICA);
+    await().until(() -> group.get().members() <= 31);
+    assertThat(ada.now().signed("POST", "/network/groups/" + chat + "/join", "{}").status())
+        .isEqualTo(202);
+    await().until(() -> group.get().admins() == 2);
+
+    assertThat(group.get().members()).isEqualTo(32);
+  }
+
+  @Test
+  void a_new_key_does_not_bring_back_a_role_that_an_admin_has_taken() {
+    enter(ada);
+    awaitRole(ada, Role.ADMIN);
+    network.remove(ben);
+    awaitRole(ben, null);
+    change(ada, network.roster, OpType.ADD, ben.address(), Role.MEMBER, Terms.NONE);
+    change(ada, juniors, OpType.ADD, ben.address(), Role.ADMIN, Terms.NONE);
+    change(ada, juniors, OpType.ADD, ben.address(), Role.MEMBER, Terms.NONE);
+    await().until(() -> ben.now().get("/conversations").status() == 200);
+
+    TestUser next = network.changeKey(ben);
+    enter(next);
+    awaitUpkeep();
+
+    assertThat(roleOf(next)).isEqualTo(Role.MEMBER);
+  }
+
+  @Test
+  void an_undo_takes_the_role_from_an_accomplice_who_has_changed_her_key() {
+    enter(ada);
+    awaitRole(ada, Role.ADMIN);
+    List<Hash> before = members().heads();
+    change(ben, juniors, OpType.ADD, mara.address(), Role.ADMIN, Terms.NONE);
+    TestUser next = network.changeKey(mara);
+    enter(next);
+    awaitUpkeep();
+
+    undo(ada, ben.address(), Role.MEMBER, before);
+    awaitUpkeep();
+
+    assertThat(roleOf(next)).isNotEqualTo(Role.ADMIN);
+  }
+
+  @Test
+  void a_thief_keeps_no_power_by_leaving_the_group_before_the_key_is_removed() {
+    enter(mara);
+    List<Hash> seen = members().heads();
+    remove(ben, ben);
+    network.remove(ben);
+    awaitUpkeep();
+
+    network.receive(
+        List.of(
+            signed(
+                ben, op(ben, juniors, OpType.ADD, mara.address(), Role.ADMIN, Terms.NONE, seen))));
+    awaitUpkeep();
+
+    assertThat(roleOf(mara)).isEqualTo(Role.MEMBER);
   }
 }
