@@ -127,3 +127,16 @@ test('an admin sees who has joined twice under one name', async () => {
   );
   assert.ok(namesakes.every(({ since, active }) => active >= since));
 });
+
+test('the poster works again when its maker is back with a new account, but not after a revocation', async () => {
+  await admin.setRole(addressOf(ben), 'admin');
+  await until(() => ben.network.value?.role === 'admin', 'that he is an admin');
+  await ben.links.revoke((await ben.links.list()).find(({ leadsTo }) => leadsTo === 'poster')!);
+  const second = await ben.links.forPoster();
+  assert.notEqual(second, url);
+
+  await newcomer('Ben', await admin.replace(addressOf(ben)));
+
+  await until(async () => (await ada.links.poster()) === second, 'the same link');
+  await (await browser(node)).joining.join(codeOf({ url: second }), 'Noor');
+});

@@ -23,7 +23,7 @@ import {
 } from './people';
 import { codeOf, isOutside, newcomer } from './private-network';
 import { sizeOf } from './size.mjs';
-import { until } from './wait.mjs';
+import { idle, until } from './wait.mjs';
 
 const [{ firstLink: url, url: node }] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
 
@@ -104,6 +104,34 @@ test('people get into five groups while no admin is there, write at once, and ge
   await sees(chat, 'Bring a hat');
   await Promise.all(people.map(closeTabs));
   await ada.listed.setForEveryone(groups[1]!, false);
+});
+
+test('a text is not shown as read by somebody who has only arrived', async () => {
+  const news = await openGroup(ada, await ada.listed.create('channel', 'Results', true));
+  await say(news, 'We have won');
+  const nora = await colleague('Nora');
+  await nora.listed.join(news.id);
+  await Promise.all([nora, ada].map(one => idle(one)));
+  ada.close();
+
+  const again = await openGroup(ada, news.id);
+  await idle(ada);
+
+  assert.equal(again.messages.value.find(({ delivery }) => delivery)!.delivery!.state, 'sent');
+  await closeTabs(nora);
+});
+
+test('a colleague’s group stays among the chats when the colleague’s account is replaced', async () => {
+  const [otto, pia] = [await colleague('Otto'), await colleague('Pia')];
+  const id = await otto.groups.create('group', 'Two', [addressOf(pia)]);
+  await until(() => pia.conversations.value.some(chat => chat.id === id), 'the group');
+
+  await admin.replace(addressOf(otto));
+
+  const chat = await openGroup(pia, id);
+  await until(() => chat.withoutAdmin.value, 'the offer to carry on');
+  assert.deepEqual(pia.requests.value, []);
+  await Promise.all([otto, pia].map(closeTabs));
 });
 
 test('a group that becomes one for everyone is joined by all, and who leaves it stays out', async () => {

@@ -5,7 +5,7 @@ const THIS_MACHINE = ['127.0.0.1', 'localhost', '[::1]'];
 
 /** Where the page comes from. */
 export function originOf({ protocol, hostname }: Pick<URL, 'protocol' | 'hostname'>): Connection['origin'] {
-  if (THIS_MACHINE.includes(hostname)) return 'this_machine';
+  if (THIS_MACHINE.includes(hostname) || hostname.endsWith('.localhost')) return 'this_machine';
   return protocol === 'https:' ? 'https' : 'exposed';
 }
 

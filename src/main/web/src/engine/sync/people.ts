@@ -104,11 +104,16 @@ export class People {
 
   private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
   private readonly chosenPicture = computedFor(address => pictureUrl(pictureOf(this.identity(address).value)));
-  /** Strangers and blocked people have none: a picture can offend, and no decoder should run for them. */
+  /**
+   * Strangers and blocked people have none: a picture can offend, and no decoder should run for them. An admin
+   * sees those of the people who ask to join.
+   */
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
     const { blocked } = this.session.store.tables.person.get(address)!;
-    const isShown = !blocked && (this.isColleague(address) || address === this.session.self || this.isContact(address));
+    const isKnown = this.isColleague(address) || address === this.session.self || this.isContact(address);
+    const isShown =
+      !blocked && (isKnown || this.session.store.tables.network.get('current')?.roster?.waiting?.includes(address));
     return isShown ? this.chosenPicture(address).value : undefined;
   });
 

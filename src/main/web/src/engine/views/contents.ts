@@ -121,6 +121,8 @@ export class Contents {
     const { id, author, hlc, type, text, mentioned, files, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
+    // The list says that the group has moved, but does not lead there.
+    if (type === MOVED && !closed) return { type: 'moved', to: chat };
     const items = files?.map(({ thumbnail: _, ...one }) => ({ ...one, key: '', id: '' }));
     const content: Text = { type: TEXT, text, files: items };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };

@@ -126,6 +126,8 @@ export class Conversations {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';
+    // A colleague's group does not turn into a request when that colleague's account is replaced.
+    if (!peer && person?.succession) return 'accepted';
     return accepted || (from && (this.people.isColleague(from) || this.contacts.has(from))) ? 'accepted' : 'requests';
   }
 

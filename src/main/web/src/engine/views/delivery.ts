@@ -1,7 +1,7 @@
 /** How far a message of the user has come. */
 import { computed, effect } from '@preact/signals';
 import type { Address, Chat as ShownChat, ChatId, Delivery } from '../../model';
-import { type GroupState, roleOf } from '../protocol/group';
+import { type GroupState, membershipsOf, roleOf } from '../protocol/group';
 import { compareHlc, timeOf } from '../protocol/records';
 import type { Chat, Message, Outgoing, Preview, Reading } from '../store/documents';
 import { bytesToSend } from '../store/messages/outgoing';
@@ -43,7 +43,12 @@ export function readingOf(
   // It also passes those that expired before the reader came.
   const includes = ({ position, time }: Reading): boolean =>
     position === hlc || (compareHlc(position, hlc) > 0 && time <= timeOf(hlc) + keptMs);
-  const reads = Object.entries(chat.reads).filter(([reader, read]) => includes(read) && canRead(reader));
+  // A position at the reader's own join only accepts the group.
+  const hasOnlyJoined = (reader: Address, { position }: Reading): boolean =>
+    group !== undefined && membershipsOf(group, reader).some(({ from }) => String(from) === position);
+  const reads = Object.entries(chat.reads).filter(
+    ([reader, read]) => includes(read) && canRead(reader) && !hasOnlyJoined(reader, read),
+  );
   if (reads.length === 0) return undefined;
   const by = reads.map(([reader]) => people.at(reader).value);
   // The time of a position says only when the message at that position was read.

@@ -76,6 +76,7 @@ final class JoinCommand extends Command implements Runnable {
       GroupListing joined =
           ListedGroupText.find(node.await(network.listedGroups()), group.chat().toHex());
       chat.print(ChatJson.listed(joined), ListedGroupText.joined(joined));
+      chat.joinDue(node);
     }
   }
 

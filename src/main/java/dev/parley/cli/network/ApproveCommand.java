@@ -38,7 +38,8 @@ final class ApproveCommand extends Command implements Runnable {
   private void run(Session session) {
     List<Address> waiting = session.network().waiting();
     if (!who.get().isEmpty()) {
-      approve(session, who.get().stream().map(new People(session)::resolve).distinct().toList());
+      approve(
+          session, who.get().stream().map(People.waiting(session)::resolve).distinct().toList());
     } else if (waiting.isEmpty()) {
       err().println("Nobody waits for approval.");
     } else if (all.get()) {

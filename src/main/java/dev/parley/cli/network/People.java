@@ -32,6 +32,16 @@ final class People {
     this.session = session;
   }
 
+  /** Looks up names only among those who wait for approval. */
+  static People waiting(Session session) {
+    People people = new People(session);
+    people.all =
+        people.all().stream()
+            .filter(one -> session.network().waiting().contains(one.address()))
+            .toList();
+    return people;
+  }
+
   /** Finds what the user typed: a name, or anything that {@link Target} reads. */
   Target target(String text) {
     return Target.isName(text) ? named(text) : Target.parse(text);

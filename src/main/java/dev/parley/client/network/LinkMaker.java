@@ -11,7 +11,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
@@ -20,7 +22,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes links. Their secrets derive from the user's key, so the user can see them again. */
@@ -56,13 +60,33 @@ final class LinkMaker {
 
   NewLink withApproval() {
     Network network = lists.requireNetwork();
-    return liveWithApproval(network).orElseGet(() -> makeWithApproval(asAdmin(network)));
-  }
-
-  private NewLink makeWithApproval(Network network) {
+    List<MemberOp> ops = await(client.groups().ops(network.id()));
+    GroupState roster = GroupState.of(ops);
+    List<LimitedAdd> adds = addsWithApproval(network, ops, roster);
+    for (LimitedAdd add : adds) {
+      if (add.isOpen() && roster.membership(add.author()).isAdmin()) {
+        return withApproval(network, add.expires(), add.uses());
+      }
+    }
+    // A link ends when its maker is no admin any more. Its poster still hangs, so it is added
+    // again.
+    Set<Address> revoked =
+        ops.stream()
+            .filter(
+                op ->
+                    op.type() == OpType.REMOVE
+                        && op.role() == Role.INVITATION
+                        && roster.counting().contains(op.key()))
+            .map(MemberOp::target)
+            .collect(Collectors.toSet());
     LinkOptions options = LinkOptions.APPROVAL;
-    long expires = client.requests().nextTs() + options.lifetime().toMillis();
-    NewLink made = withApproval(network, expires, options.uses());
+    long expires =
+        adds.stream()
+            .filter(add -> !revoked.contains(add.key()))
+            .map(LimitedAdd::expires)
+            .findFirst()
+            .orElseGet(() -> client.requests().nextTs() + options.lifetime().toMillis());
+    NewLink made = withApproval(asAdmin(network), expires, options.uses());
     add(network.id(), made, Terms.NONE.with(Term.APPROVAL));
     return made;
   }
@@ -72,19 +96,19 @@ final class LinkMaker {
     return new NewLink(link, expires, (int) Math.min(uses, Integer.MAX_VALUE), false, false, true);
   }
 
-  /** The one that lasts longest. A node lists only their own links to members, so it reads ops. */
-  private Optional<NewLink> liveWithApproval(Network network) {
-    List<MemberOp> ops = await(client.groups().ops(network.id()));
-    GroupState roster = GroupState.of(ops);
+  /**
+   * Those that have neither expired nor been used up, the newest first. A node lists only their own
+   * links to members, so this needs the ops.
+   */
+  private List<LimitedAdd> addsWithApproval(
+      Network network, List<MemberOp> ops, GroupState roster) {
     return ops.stream()
-        .filter(op -> op.terms().has(Term.APPROVAL) && roster.membership(op.author()).isAdmin())
+        .filter(op -> op.terms().has(Term.APPROVAL))
         .flatMap(op -> Stream.ofNullable(roster.limited().get(op.key())))
-        .filter(add -> add.isOpen() && add.expires() > client.nowMs() && add.used() < add.uses())
-        .flatMap(
-            add ->
-                Stream.of(withApproval(network, add.expires(), add.uses()))
-                    .filter(link -> address(link).equals(add.key())))
-        .max(Comparator.comparingLong(NewLink::expires));
+        .filter(add -> add.expires() > client.nowMs() && add.used() < add.uses())
+        .filter(add -> address(withApproval(network, add.expires(), add.uses())).equals(add.key()))
+        .sorted(Comparator.comparing(LimitedAdd::place).reversed())
+        .toList();
   }
 
   private static Network asAdmin(Network network) {

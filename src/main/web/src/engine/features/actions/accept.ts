@@ -20,10 +20,17 @@ export async function acceptDialog({ session, chats }: AcceptParts, address: Add
   return id;
 }
 
-/** Sends a read position, so that the conversation is accepted on all devices. */
-export async function acceptChat({ session, chats }: AcceptParts, id: ChatId): Promise<void> {
+/**
+ * Sends a read position, so that the conversation is accepted on all devices.
+ * @param position without it, the user has read all
+ */
+export async function acceptChat({ session, chats }: AcceptParts, id: ChatId, position?: string): Promise<void> {
   await markAccepted(session, id);
   const chat = session.store.tables.chat.at(id).peek();
-  await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'), true);
+  await chats.moveTo(
+    id,
+    laterHlc(position ?? chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'),
+    true,
+  );
   session.background(chats.sendReadReceipts());
 }

@@ -54,7 +54,7 @@ export const postListedJoin = ({ api }: Session, id: ChatId): Promise<void> =>
 export async function joinListed(parts: ListingParts, id: ChatId): Promise<void> {
   await postListedJoin(parts.session, id);
   await parts.groups.refresh(id);
-  await acceptChat(parts, id);
+  await acceptChat(parts, id, parts.session.store.tables.chat.at(id).peek()?.joined);
 }
 
 /** A node that was restored from a backup may have forgotten that the user has left. */

@@ -114,7 +114,8 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     const { env, api } = this.session;
     return explained(env, async () =>
       (await this.parts.roster.verify())
-        .liveApprovalLinks(env.now())
+        .approvalLinks(env.now())
+        .filter(({ isLive }) => isLive)
         .map(({ address, expires }) => this.posterAt(address, expires))
         .find(Boolean)
         ?.url(api.url),
@@ -130,14 +131,25 @@ export class LinkActions implements Omit<Links, 'revoke'> {
 
   forPoster(): Promise<string> {
     return explained(this.session.env, async () => {
-      const live = await this.poster();
-      if (live) return live;
-      const roster = await this.requireRoster();
-      const expires = Math.round(this.session.env.now() + POSTER_DAYS * DAY);
-      const link = JoinLink.poster(roster.id, expires);
-      await this.add(roster, { link, expires, uses: POSTER_USES, approval: true });
-      return link.url(this.session.api.url);
+      const { env, api } = this.session;
+      await this.parts.roster.verify();
+      await this.renewPoster();
+      return (await this.poster()) ?? (await this.addPoster(Math.round(env.now() + POSTER_DAYS * DAY))).url(api.url);
     });
+  }
+
+  /** A link ends when its maker is no admin any more. The poster still hangs, so another admin adds its link again. */
+  async renewPoster(): Promise<void> {
+    const all = (await this.parts.roster.stored()).changes?.approvalLinks(this.session.env.now()) ?? [];
+    const ended = all.find(({ address, expires }) => this.posterAt(address, expires));
+    if (ended && !all.some(({ isLive }) => isLive)) await this.addPoster(ended.expires);
+  }
+
+  private async addPoster(expires: Time): Promise<JoinLink> {
+    const roster = await this.requireRoster();
+    const link = JoinLink.poster(roster.id, expires);
+    await this.add(roster, { link, expires, uses: POSTER_USES, approval: true });
+    return link;
   }
 
   forNode(): Promise<Link> {

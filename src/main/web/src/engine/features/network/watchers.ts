@@ -45,17 +45,21 @@ export function watchNetworkName(parts: Parts): () => void {
   });
 }
 
-/** Looks who has used the user's links, on each connection and when the number of people changes. */
+/** Looks who has used the user's links, and whether the poster has lost its maker, on each connection and when the number of people changes. */
 export function watchJoins(parts: Parts): () => void {
   const { session, status } = parts;
   const { network } = session.store.tables;
   const people = computed(() => status.value.state === 'live' && network.get('current')?.roster?.people);
   const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
-  const promote = async (): Promise<void> => new (await import('./admin')).AdminActions(parts).promoteNewcomers();
+  const isAdmin = computed(() => network.get('current')?.roster?.role === 'admin');
+  const promote = async (): Promise<void> => {
+    await new (await import('./admin')).AdminActions(parts).promoteNewcomers();
+    await new (await import('./links')).LinkActions(parts).renewPoster();
+  };
   return effect(() => {
     if (!people.value) return;
-    const { id, role } = parts.network.roster!;
-    if (role === 'admin') session.background(promote());
+    const { id } = parts.network.roster!;
+    if (isAdmin.value) session.background(promote());
     if (awaitsFriends.value) session.background(import('./friends').then(({ checkLinks }) => checkLinks(parts, id)));
   });
 }

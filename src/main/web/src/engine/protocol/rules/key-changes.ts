@@ -21,6 +21,13 @@ export interface Succession {
   readonly time: Time;
 }
 
+interface ApprovalLink {
+  readonly address: Address;
+  readonly expires: Time;
+  /** False if its maker is no admin any more. */
+  readonly isLive: boolean;
+}
+
 const SIGNATURE_BYTES = 65;
 const ID_BYTES = 32;
 
@@ -123,16 +130,18 @@ export class KeyChanges {
     return adds.length > 0 && adds.every(needsApproval) && !this.isRetired(key);
   }
 
-  /** The links with approval that let people in at a time, the newest first. */
-  liveApprovalLinks(now: Time): { readonly address: Address; readonly expires: Time }[] {
-    return [...this.withApproval.values()].reverse().flatMap(({ grant: { add, user, signer, until }, op }) => {
+  /** The links with approval that have neither expired nor been used up or revoked, the newest first. */
+  approvalLinks(now: Time): ApprovalLink[] {
+    const all = [...this.withApproval.values()];
+    const revoked = new Set(all.flatMap(({ grant: { user, endedBy } }) => (endedBy?.target === user ? user : [])));
+    return all.reverse().flatMap(({ grant: { add, user, signer, until }, op }) => {
       const terms = readTerms(op.terms);
       const numberOf = (type: number, bytes: number): number =>
         terms.get(type)?.length === bytes ? Number(`0x${hex(terms.get(type)!)}`) : Infinity;
       const expires = numberOf(Term.expires, 8);
-      const isInForce = until === undefined && roleOf(this.state, signer) === 'admin' && !this.isOut(signer);
+      const isLive = until === undefined && roleOf(this.state, signer) === 'admin' && !this.isOut(signer);
       const hasRoom = (this.joins.get(add)?.length ?? 0) < numberOf(Term.uses, 4);
-      return isInForce && hasRoom && expires > now ? { address: user, expires } : [];
+      return hasRoom && expires > now && (isLive || !revoked.has(user)) ? { address: user, expires, isLive } : [];
     });
   }
 

@@ -341,6 +341,16 @@ class ListedGroupsClientTest {
   }
 
   @Test
+  void the_link_with_approval_is_the_same_again_after_its_maker_has_gone() {
+    ChatClient cem = club.person("Cem", Role.ADMIN);
+    JoinLink link = await(cem.links().withApproval()).link();
+    await(ada.network().remove(cem.address()));
+
+    assertThat(await(ada.links().withApproval()).link().url()).isEqualTo(link.url());
+    assertThat(await(asksToJoin().network().isWaiting())).isTrue();
+  }
+
+  @Test
   void a_newcomer_is_out_until_an_admin_approves() {
     ChatClient mara = asksToJoin();
     await(mara.setName("Mara"));
