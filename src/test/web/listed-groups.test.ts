@@ -98,11 +98,12 @@ test('people get into five groups while no admin is there, write at once, and ge
     await until(() => previewIn(one, groups[2]!) === 'Hello', 'the message');
   }
   await sees(chat, 'closed: waiting');
+  await Promise.all(people.slice(1).map(closeTabs));
   ada = await browser(node, databaseOf(ada));
   await connected(ada);
   admin = await ada.admin();
   await sees(chat, 'Bring a hat');
-  await Promise.all(people.map(closeTabs));
+  await closeTabs(people[0]!);
   await ada.listed.setForEveryone(groups[1]!, false);
 });
 
