@@ -302,6 +302,7 @@ describe('a private network of two nodes', () => {
     const blob = concat(Uint8Array.of(2, 12), utf8('evil.example'));
     const signature = await forger.sign({ record: 'identity', content: identityContent(blob) }, ts, origin);
     const identity = { address, blob: base64(blob), ...stamp, ...signature };
+    let root: string | undefined;
 
     const { list } = await behindProxy(context, ada, (incoming, response) => {
       const { url = '' } = incoming;
@@ -316,7 +317,8 @@ describe('a private network of two nodes', () => {
         const add = { op: 'add', target: address, role: 'node', kind: 'network', prev: page.heads } as const;
         const content = opContent(network, add);
         const signed = { ...add, ...stamp, ...(await forger.sign({ record: 'member', content }, ts, origin)) };
-        const forged = [address, page.ops[0].author].map(author => ({
+        root ??= page.ops[0].author;
+        const forged = [address, root!].map(author => ({
           ...signed,
           author,
           op_id: opId(author, ts, content),

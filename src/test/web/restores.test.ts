@@ -381,10 +381,36 @@ storyOfBoth('people join a listed group and its admin removes them while its nod
   assert.deepEqual([...(await viewOf(cem, juniors)).texts.keys()], [name]);
   assert.ok(await deeds.remove(laptop, juniors, cem.person));
   assert.ok(!(await deeds.join(cem, juniors)));
-  assert.equal(ada.rowOf(juniors)!.role, 'member');
+  assert.ok(!(await deeds.add(ada, juniors, cem.person)), 'only the group’s node makes her an admin');
 
+  await endRound(world);
+  assert.ok(await deeds.add(ada, juniors, cem.person));
   await judge(world);
-  assert.equal(ada.rowOf(juniors)!.role, 'admin');
+});
+
+story('a member carries on a listed group that has lost its node and its admin', 2, async cast => {
+  const { world, b, ada, ben, cem } = cast;
+  const juniors = await deeds.createListed(ben, 'Juniors');
+  await world.rest();
+  await deeds.join(cem, juniors);
+  await endRound(world);
+  ben.kill();
+  await world.servers.takeDown(b);
+  await deeds.expel(ada, ben.person);
+  await deeds.enter(cem, juniors);
+  await world.settle();
+  const { opened, groups } = tabOf(cem).parley;
+  // While its node is in the network, an admin of the network could still take the group over.
+  assert.equal(opened.value!.withoutAdmin.value, undefined);
+
+  const admin = await tabOf(ada).parley.admin();
+  const { nodes } = (await ada.app.finish(admin.overview()))!;
+  await ada.app.finish(admin.removeNode(nodes.find(({ isThis }) => !isThis)!.address));
+  await world.settle();
+
+  assert.ok(opened.value!.withoutAdmin.value);
+  const next = (await cem.app.finish(groups.recreate(juniors.id, [])))!;
+  assert.equal(cem.rowOf({ ...juniors, id: next })!.role, 'admin');
 });
 
 story('an idle page makes no request, although it knows another node', 2, async ({ world, ada, club }) => {

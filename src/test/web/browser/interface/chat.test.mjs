@@ -173,7 +173,7 @@ test('unreadable messages are one line, also across days', async () => {
     const others = ['unavailable', 'damaged', 'waiting'].map(reason => ({ type: 'closed', reason }));
     for (const content of [early, early, 'Readable', ...others]) await write(page, content);
     await line.getByText(/3.? messages are not available/).waitFor();
-    await line.getByText(/2.? messages: waiting/).waitFor();
+    await line.getByText(/2.? messages will follow/).waitFor();
     await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
   });
 });

@@ -79,12 +79,14 @@ export class Joiner {
       const maker = await this.personOf(inviter);
       if (!network && (await this.isOutside(api)))
         throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
+      const networkName = network?.title ?? this.user?.network.roster?.name;
       const ofNetwork = to.for_nodes ? 'node' : link.form;
       return {
         leadsTo: to.kind === 'network' ? ofNetwork : to.kind,
         title: to.title,
         members: to.members,
-        ...(group && { chat: group.chat_id, network: network?.title ?? this.user?.network.roster?.name }),
+        ...(group && { chat: group.chat_id }),
+        ...(group && networkName !== undefined && { network: networkName }),
         ...(maker && { inviter: maker }),
         joined: known !== undefined && !to.for_nodes,
         ...(this.replacesUser(replaces) && { replacesAccount: true }),
