@@ -4,7 +4,7 @@ import { ChatPane } from './chat/chat';
 import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
-import { codeBeforeAccount, isCreatingAccount, openedLink } from './links/opened-link';
+import { awaitsChats, codeBeforeAccount, isCreatingAccount, openedLink } from './links/opened-link';
 import { incoming } from './incoming/incoming';
 import { List } from './list/list';
 import { ConnectionAnnouncer } from './list/strips';
@@ -99,7 +99,7 @@ function Pane(): JSX.Element | null {
     case 'list':
     case 'joining':
     case 'arriving':
-      if (parley.conversations.value.length === 0 && !parley.isLoadingChats.value) {
+      if (parley.conversations.value.length === 0 && !awaitsChats(parley)) {
         return (
           <div class="first-chat-pane">
             <FirstChat />

@@ -13,6 +13,9 @@ const chosen = signal<OpenedLink | undefined>(undefined);
 /** Set while a newcomer joins. The account opens before the link is done with, which must not show the link again. */
 export const isCreatingAccount = signal(false);
 
+/** Whether chats are about to come, after joining or signing in. An empty list means nothing then. It is reactive. */
+export const awaitsChats = (parley: Parley): boolean => isCreatingAccount.value || parley.isLoadingChats.value;
+
 /** The link that was open when the user signed in. */
 export const codeBeforeAccount = signal<string | undefined>(undefined);
 

@@ -8,6 +8,7 @@ import { SearchField } from '../components/field';
 import { Logo, PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
+import { awaitsChats } from '../links/opened-link';
 import { NetworkRows } from '../network/list-rows';
 import { FirstChat } from '../new-chat/first-chat';
 import { lazy } from '../shared/lazy';
@@ -133,7 +134,7 @@ function Chats(): JSX.Element {
 
 /** Beside the list, the main pane says how to start. */
 function NoChats(): JSX.Element | null {
-  if (useParley().isLoadingChats.value) return <p class="list-note quiet centered">{t('list.loading')}</p>;
+  if (awaitsChats(useParley())) return <p class="list-note quiet centered">{t('list.loading')}</p>;
   if (columns.value > 1) return <p class="list-note quiet centered">{t('list.empty')}</p>;
   return route.value.at === 'list' || route.value.at === 'joining' ? <FirstChat /> : null;
 }
