@@ -81,7 +81,7 @@ test('a newcomer waits, also after a reload, and is in General once an admin has
   await until(() => texts(chat).includes('Training is at six'), 'the earlier message');
   await say(chat, 'Thank you');
   await until(() => texts(ada.opened.value!).includes('Thank you'), 'her message');
-  assert.deepEqual(ada.colleagues.waiting.value, []);
+  await until(() => ada.colleagues.waiting.value.length === 0, 'that nobody waits');
 
   assert.deepEqual((await admin.leftovers(addressOf(mara))).usedLinks, []);
   await admin.remove(addressOf(mara));
@@ -96,7 +96,7 @@ test('who is declined is told so, and a late approval by another admin changes n
 
   await until(() => eve.joining.request.value?.state === 'declined', 'the refusal');
   await assert.rejects(eve.joining.join(codeOf({ url })), ({ problem }: any) => problem.reason === 'removed');
-  assert.equal(ada.network.value!.people, 2);
+  await until(() => ada.network.value!.people === 2, 'that only Ada and Ben are in');
 });
 
 test('when too many wait, the next one is told so, until an admin has approved them all', async () => {

@@ -7,6 +7,11 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.client.network.Club;
 import dev.parley.node.TestNetwork;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,19 +51,18 @@ class ListedGroupCommandsTest {
     return run(user, "chat join --name " + user + " " + run("ada", "network invite").out().strip());
   }
 
-  private Result attempt(String input, String line, String option, Path file) {
+  private Result attempt(Reader input, String line, String option, Path file) {
     String url = TestNetwork.url(club.network.first()).toString();
     Stream<String> words =
         Stream.concat(
             Stream.of(line.split(" ")), Stream.of(option, file.toString(), "--node", url));
     return new Shell()
         .environment("PARLEY_PASSPHRASE", PASSPHRASE)
-        .input(input)
-        .run(words.toArray(String[]::new));
+        .run(new BufferedReader(input), new StringWriter(), words.toArray(String[]::new));
   }
 
   private Result attempt(String user, String line) {
-    return attempt("", line, "--key", directory.resolve(user));
+    return attempt(Reader.nullReader(), line, "--key", directory.resolve(user));
   }
 
   private Result run(String user, String line) {
@@ -66,7 +70,7 @@ class ListedGroupCommandsTest {
   }
 
   private Result asRoot(String line) {
-    return ok(attempt("", line, "--data", club.network.data("first")));
+    return ok(attempt(Reader.nullReader(), line, "--data", club.network.data("first")));
   }
 
   private static Result ok(Result result) {
@@ -149,13 +153,17 @@ class ListedGroupCommandsTest {
     run("ada", "chat group create Juniors --listed");
     run("ada", "chat group create News --listed --everyone");
 
-    Result session =
-        ok(
-            attempt(
-                "/groups\n/join Juniors\nhello\n",
-                "chat --plain",
-                "--key",
-                directory.resolve("mara")));
+    // The chat joins what is due in the background, so Mara waits for that before she types.
+    Reader typing =
+        new StringReader("/groups\n/join Juniors\nhello\n") {
+          @Override
+          public int read(char[] into, int offset, int length) throws IOException {
+            await().until(() -> listed("mara", "News").getString("state").equals("member"));
+            return super.read(into, offset, length);
+          }
+        };
+
+    Result session = ok(attempt(typing, "chat --plain", "--key", directory.resolve("mara")));
 
     assertThat(session.out())
         .contains("member  \"News\"", "open    \"Juniors\"", "Writing to Juniors");

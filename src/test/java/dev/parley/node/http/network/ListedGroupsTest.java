@@ -515,6 +515,8 @@ class ListedGroupsTest {
     Query.UpkeepOf upkeep = new Query.UpkeepOf(network.node.key.address(), List.of(juniors.id()));
     assertThat(this.<ListedGroup.Upkeep>ask(reader -> reader.upkeep(upkeep)))
         .isEqualTo(new ListedGroup.Upkeep(List.of(), List.of(juniors.id())));
+    // Else the node removes him a minute later, out of the daily budget that another test counts.
+    remove(ben, stranger);
   }
 
   @Test
