@@ -51,7 +51,7 @@ public final class ApiDescription {
       return !json().containsKey("security");
     }
 
-    /** Whether it creates a new record. */
+    /** Whether it creates a new record, and answers with a receipt for it. */
     boolean isWrite() {
       boolean storesRecord =
           !path.startsWith("/operator")
@@ -59,7 +59,12 @@ public final class ApiDescription {
               && !path.startsWith("/files/")
               && !path.startsWith("/records")
               && !path.endsWith("/signal")
-              && !Set.of("/compare", "/identities", "/guests", "/network/successors")
+              && !Set.of(
+                      "/compare",
+                      "/identities",
+                      "/guests",
+                      "/network/successors",
+                      "/network/groups")
                   .contains(path);
       return isSigned() && !method.equals("get") && storesRecord;
     }
