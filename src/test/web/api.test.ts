@@ -2,10 +2,13 @@ import assert from 'node:assert/strict';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
-import { Api } from 'engine/sync/node/api';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { Api, Unreachable } from 'engine/sync/node/api';
 import { NodeOperator } from 'engine/features/operator';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import { env, random } from './environment';
+import { startProxy } from './proxy';
 
 const HOUR = 3_600_000;
 
@@ -52,4 +55,33 @@ test('an operator learns that the clock is why a node refuses every request', as
 
   assert.equal(operator.view.value.silentSince, undefined);
   assert.equal(Math.round(operator.view.value.clockAheadMs! / HOUR), -3);
+});
+
+test('a redirect is not followed', async context => {
+  const paths: string[] = [];
+  const node = await startProxy([], ({ url }, response) => {
+    paths.push(url!);
+    return Boolean(response.writeHead(307, { Location: '/elsewhere' }).end());
+  });
+  context.after(() => node.close());
+
+  await assert.rejects(new Api(env, node.url, keySigner(newPrivateKey(random))).node(), Unreachable);
+
+  assert.deepEqual(paths, ['/node']);
+});
+
+test('an abort ends a stream, also after a garbage collection', async context => {
+  const node = await startProxy([], (_, response) => response.write(': hello\n') || true);
+  context.after(() => node.close());
+  const api = new Api(env, node.url, keySigner(newPrivateKey(random)));
+  const stop = new AbortController();
+  const reader = (await api.request('GET', '/events', '', { signal: stop.signal }, '16Uiu2')).body!.getReader();
+  await reader.read();
+  await new Promise(setImmediate);
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+
+  stop.abort();
+
+  await assert.rejects(reader.read(), { name: 'AbortError' });
 });

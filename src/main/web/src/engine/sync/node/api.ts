@@ -323,7 +323,8 @@ export class Api {
       response = await fetch(this.url.replace(/\/$/, '') + path, {
         cache: 'no-store',
         credentials: 'omit',
-        redirect: 'error',
+        // A redirect is not followed, and fails below. With 'error', Node.js 20 can miss the abort of a stream.
+        redirect: 'manual',
         ...init,
       });
     } catch (e) {
