@@ -28,7 +28,7 @@ import {
 } from './people';
 import { apiOf, codeOf, isOutside, joinQuietly, newAdmin, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { idle, until } from './wait.mjs';
 
 const [{ firstLink, url: privateNode }] = await privateNetwork(new Node('first'));
 
@@ -62,12 +62,16 @@ test('the roster is no conversation, and its events bring its new ops', async co
   const proxy = await startProxy(privateNode, ({ url = '' }) => paths.push(url) < 0);
   context.after(() => proxy.close());
   const ben = await colleague('Ben', proxy.url);
-  paths.length = 0;
-
   await admin.setRole(addressOf(ben), 'admin');
   await until(() => ben.network.value?.role === 'admin', 'his new role');
+  // A new admin fetches the ops once, to check the links.
+  await idle(ben);
+  paths.length = 0;
+
   await ben.links.revoke(await ben.links.forNetwork());
   await admin.setRole(addressOf(ben), 'member');
+  await until(() => ben.network.value?.role === 'member', 'his old role');
+  await idle(ben);
 
   assert.deepEqual([ben.access.value, ben.network.value!.name], ['private', 'Riverside']);
   assert.deepEqual([...ben.conversations.value, ...ben.requests.value], []);

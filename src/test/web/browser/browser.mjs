@@ -23,8 +23,8 @@ const optionsFor = (names, flags = []) => ({
 });
 
 /** The headless shell takes half the CPU of the `full` browser, but has no notifications. */
-export const launch = ({ full = false } = {}) =>
-  chromium.launch(optionsFor(full ? CHROMIUM : ['chromium-headless-shell', ...CHROMIUM]));
+export const launch = ({ full = false, flags } = {}) =>
+  chromium.launch(optionsFor(full ? CHROMIUM : ['chromium-headless-shell', ...CHROMIUM], flags));
 
 /** Stands in for a browser in `open`. The profile is kept in a directory, as a user's is. */
 export const onDisk = (directory, flags) => ({

@@ -44,9 +44,12 @@ let browser;
 let origin;
 before(async () => {
   await new Promise(resolve => proxy.listen(0, '127.0.0.1', resolve));
-  // Browsers allow service workers for this name, and the page makes invite links for it.
-  origin = `http://chat.localhost:${proxy.address().port}`;
-  browser = await launch();
+  // The page makes no invite links for localhost, and service workers need a secure origin.
+  origin = `http://chat.test:${proxy.address().port}`;
+  browser = await launch({
+    full: true,
+    flags: ['--host-resolver-rules=MAP chat.test 127.0.0.1', `--unsafely-treat-insecure-origin-as-secure=${origin}`],
+  });
 });
 afterEach(() => (isDown = false));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
