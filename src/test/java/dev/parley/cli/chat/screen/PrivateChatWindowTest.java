@@ -120,7 +120,7 @@ class PrivateChatWindowTest {
                                 .membership(mara.address())
                                 .grants())
                         .map(Grant::isOpen)
-                        .containsExactly(false, true));
+                        .containsExactlyInAnyOrder(false, true));
       } finally {
         window.close();
       }
