@@ -58,7 +58,7 @@ test('hostile texts take linear time and give a bounded number of elements', () 
 });
 
 test('markers never hide, split or join words', () => {
-  const pieces = ['*', '**', '_', '~~', '`', '```', ' ', ' ', '\n', '> ', '- ', '(', '.', 'A', 'B://C'];
+  const pieces = ['*', '**', '_', '~', '~~', '`', '```', ' ', ' ', '\n', '> ', '- ', '(', '.', 'A', 'B://C'];
   const words = (text: string): string[] => [...(text.match(/[A-Z](\S*[A-Z])?/g) ?? [])];
   let seed = 1;
   const piece = (): string => pieces[(seed = (seed * 48_271) % 0x7fffffff) % pieces.length]!;

@@ -21,9 +21,9 @@ const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
 
 /** What to type in a message, and the key that does the same with the selection. */
 const FORMATS: typeof KEYS = [
-  [['**…**', 'Ctrl B'], 'format.bold'],
+  [['*…*', 'Ctrl B'], 'format.bold'],
   [['_…_', 'Ctrl I'], 'format.italic'],
-  [['~~…~~'], 'format.strike'],
+  [['~…~'], 'format.strike'],
   [['`…`', 'Ctrl E'], 'format.code'],
   [['```'], 'format.codeBlock'],
   [['> …'], 'format.quote'],

@@ -120,7 +120,7 @@ test('@ completes members by keyboard, and mentions survive typing around them, 
     await page.locator('.mention-marks').waitFor();
     await keyboard.press('Control+Home');
     await keyboard.type('*Hi* \n');
-    await lastMessage(page).locator('em').waitFor();
+    await lastMessage(page).locator('strong').waitFor();
     assert.deepEqual(await lastMessage(page).locator('.mention').allTextContents(), [
       '@Piotr Nowak',
       '@Élise Martin',

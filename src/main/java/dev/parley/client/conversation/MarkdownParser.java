@@ -45,9 +45,10 @@ final class MarkdownParser {
 
   private enum Marker {
     STARS(2, BOLD),
-    STAR(1, ITALIC),
+    STAR(1, BOLD),
     UNDERSCORE(1, ITALIC),
-    TILDES(2, STRIKE);
+    TILDES(2, STRIKE),
+    TILDE(1, STRIKE);
 
     final int length;
     final int style;
@@ -202,8 +203,8 @@ final class MarkdownParser {
         }
       } else if (c == '_' && length == 1) {
         pair(Marker.UNDERSCORE, i, opens, closes);
-      } else if (c == '~' && length == 2) {
-        pair(Marker.TILDES, i, opens, closes);
+      } else if (c == '~' && length <= 2) {
+        pair(length == 1 ? Marker.TILDE : Marker.TILDES, i, opens, closes);
       }
     }
   }

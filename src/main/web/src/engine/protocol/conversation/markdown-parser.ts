@@ -30,7 +30,7 @@ const HIDDEN = 16;
 const STARTS_WORD = 32;
 const ENDS_WORD = 64;
 
-const STYLES = { '**': BOLD, '*': ITALIC, _: ITALIC, '~~': STRIKE };
+const STYLES = { '**': BOLD, '*': BOLD, _: ITALIC, '~~': STRIKE, '~': STRIKE };
 type Marker = keyof typeof STYLES;
 
 const SPACES = ' \t\r\n\u00a0\u3000';
@@ -173,7 +173,7 @@ export class MarkdownParser<M extends Range> {
         if (length >= 2) this.pair('**', i, opens, closes);
         if (length !== 2) this.pair('*', next - 1, opens, closes);
       } else if (c === '_' && length === 1) this.pair('_', i, opens, closes);
-      else if (c === '~' && length === 2) this.pair('~~', i, opens, closes);
+      else if (c === '~' && length <= 2) this.pair(length === 1 ? '~' : '~~', i, opens, closes);
     }
   }
 

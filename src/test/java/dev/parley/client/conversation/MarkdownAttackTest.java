@@ -49,7 +49,8 @@ class MarkdownAttackTest {
   void markers_never_hide_split_or_join_words() {
     List<String> pieces =
         List.of(
-            "*", "**", "_", "~~", "`", "```", " ", " ", "\n", "> ", "- ", "(", ".", "A", "B://C");
+            "*", "**", "_", "~", "~~", "`", "```", " ", " ", "\n", "> ", "- ", "(", ".", "A",
+            "B://C");
     Random random = new Random(1);
     for (int i = 0; i < 5_000; i++) {
       String text =

@@ -85,7 +85,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   /** The help that comes before the list of commands. */
   protected List<String> help() {
     return List.of(
-        "**bold** *italic* ~~strike~~ `code`, and at the beginning of a line: > quote, - list, ```",
+        "*bold* _italic_ ~strike~ `code`, and at the beginning of a line: > quote, - list, ```",
         "@name mentions somebody; admins can write @all",
         "");
   }
