@@ -57,6 +57,16 @@ export default [
     ),
   ],
   [
+    'pasted',
+    '',
+    steps(
+      chat('Ada'),
+      write('*Regatta* on ~01.05.2027~ 08.05.2027: www.example.org/regatta, ada@example.org or 0171 2345678'),
+      write('Thanks! I have +49 30 1234567 too.', 'mara'),
+      see('Thanks!'),
+    ),
+  ],
+  [
     'hostile',
     '',
     steps(chat('Harbour crew'), write(`{long}{imitator}\n999. ${'W'.repeat(64)}\n> שלום **עולם**`), see('עולם')),

@@ -2,37 +2,12 @@ import type { ComponentChildren, JSX } from 'preact';
 import { openLinkIn } from '../links/opened-link';
 import { useParley } from '../shared/context';
 import type { Span } from '../shared/find-words';
+import { findLinks } from './find-links';
 
-/** Ends at spaces, quotes and characters that change the direction of text. */
-const LINK = /https?:\/\/[^\s<>"'\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gi;
 /** Embeddings, overrides and isolates. One of them before a link would reorder the link's label. */
 const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
-const AFTER_LINK = '.,:;!?]}…';
-
-interface Link {
-  href: string;
-  text: string;
-}
-
-/**
- * Protects against misleading links: a URL with credentials is not linked, and a disguised host is shown in its real
- * form.
- */
-export function link(written: string): Link | null {
-  if (!URL.canParse(written)) return null;
-  const url = new URL(written);
-  if (url.username || url.password) return null;
-  const sameHost = written.toLowerCase().startsWith(`${url.protocol}//${url.host}`);
-  return { href: url.href, text: sameHost ? written : url.href };
-}
-
-/** Removes the punctuation of the sentence around a link. A regular expression for that would take quadratic time. */
-function withoutPunctuation(written: string): string {
-  const punctuation = written.includes('(') ? AFTER_LINK : `${AFTER_LINK})`;
-  let end = written.length;
-  while (punctuation.includes(written[end - 1]!)) end--;
-  return written.slice(0, end);
-}
+/** A link that ends this close to a cut may go on after it, as in "ada@example.co." and "uk". */
+const NEAR_CUT = 3;
 
 /** An invite link opens in this page, where the user's account is. */
 function InviteLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
@@ -54,7 +29,7 @@ interface Props {
   marked?: Span;
 }
 
-/** Renders a message as plain text; only http(s) URLs become links. */
+/** Renders a message as plain text; only web addresses, mail addresses and phone numbers become links. */
 export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
   const slice = (from: number, to: number): string => text.slice(from, to).replace(REORDERING, '');
   const piece = (from: number, to: number): ComponentChildren => {
@@ -63,24 +38,22 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
     return [slice(from, start), <mark>{slice(start, end)}</mark>, slice(end, to)];
   };
   const parts: ComponentChildren[] = [];
-  let end = 0;
-  for (const { 0: match, index } of text.matchAll(LINK)) {
-    const written = withoutPunctuation(match);
-    const target = link(written);
-    if (!target || (isCut && index + match.length === text.length)) continue;
-    const label = target.text === written ? piece(index, index + written.length) : target.text;
+  let shown = 0;
+  for (const { start, end, href, label } of findLinks(text)) {
+    if (isCut && end + NEAR_CUT >= text.length) continue;
+    const inner = label ?? piece(start, end);
     parts.push(
-      piece(end, index),
-      target.href.includes('#join=') ? (
-        <InviteLink href={target.href}>{label}</InviteLink>
+      piece(shown, start),
+      href.includes('#join=') ? (
+        <InviteLink href={href}>{inner}</InviteLink>
       ) : (
-        <a href={target.href} dir="ltr" target="_blank" rel="noopener noreferrer">
-          {label}
+        <a href={href} dir="ltr" target={href.startsWith('http') ? '_blank' : undefined} rel="noopener noreferrer">
+          {inner}
         </a>
       ),
     );
-    end = index + written.length;
+    shown = end;
   }
-  parts.push(piece(end, text.length));
+  parts.push(piece(shown, text.length));
   return <>{parts}</>;
 }
