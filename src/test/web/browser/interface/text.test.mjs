@@ -38,6 +38,20 @@ test('Markdown becomes elements, never HTML, and each link shows where it leads'
   });
 });
 
+test('an emoji is large if it stands alone', async () => {
+  await visit('', {}, async page => {
+    await chat('Ada')(page);
+    const sizeOf = async text => {
+      const id = await write(text)(page);
+      return page.locator(`[id="${id}"] .text`).evaluate(shown => parseFloat(getComputedStyle(shown).fontSize));
+    };
+    const usual = await sizeOf('Yes');
+
+    assert.ok((await sizeOf('👍🏽')) > 2 * usual);
+    assert.deepEqual([await sizeOf('Yes 👍'), await sizeOf('1')], [usual, usual]);
+  });
+});
+
 test('a long code block folds, scrolls by itself, and is copied whole', async () => {
   await visit('', PHONE, async page => {
     await chat('Ada')(page);

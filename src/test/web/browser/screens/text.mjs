@@ -62,6 +62,8 @@ export default [
     steps(
       chat('Ada'),
       write('*Regatta* on ~01.05.2027~ 08.05.2027: www.example.org/regatta, ada@example.org or 0171 2345678'),
+      write('🚣🏽‍♀️'),
+      write('👍', 'mara'),
       write('Thanks! I have +49 30 1234567 too.', 'mara'),
       see('Thanks!'),
     ),

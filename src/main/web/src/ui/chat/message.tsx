@@ -1,5 +1,6 @@
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
+import { isOneEmoji } from '../../engine/protocol/conversation/emoji';
 import type { Message, Quote as Quoted } from '../../model';
 import { Reactions } from '../changes/reactions';
 import { IconButton } from '../components/button';
@@ -91,7 +92,9 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
           </p>
         ) : written && text ? (
           <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
-            <span class="text">{messageText(written, searched)}</span>
+            <span class={!files && isOneEmoji(text.trim()) ? 'text lone-emoji' : 'text'}>
+              {messageText(written, searched)}
+            </span>
             {!hasReactions && meta}
           </p>
         ) : (
