@@ -120,6 +120,15 @@ test('a toast is shown in the top layer, where it can be heard', () =>
     assert.equal(await page.locator('.toast').count(), 1);
   }));
 
+test('a toast does not cover the last button of a sheet', () =>
+  visit('', { phone: true, reducedMotion: 'reduce' }, async page => {
+    const dialog = await openMenu(page, 'Menu');
+    await page.evaluate(() => window.showToast('Link copied'));
+    const toast = await page.locator('.toast').boundingBox();
+    const button = await dialog.getByRole('button').last().boundingBox();
+    assert.ok(toast.y >= 0 && toast.y + toast.height <= button.y, JSON.stringify([toast, button]));
+  }));
+
 test('Back leads an invited newcomer from the first chat to the list', () =>
   visit('?welcome#0xc4bad3c248edcf608bbd5652139374456583616f', { phone: true }, async page => {
     await page.getByLabel('Your name').fill('Mara');
