@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { member, pick, pressInDetails, pressInSheet } from '../screens/details.mjs';
-import { chat, details, press, see, steps } from '../screens/steps.mjs';
+import { chat, details, inNetwork, press, see, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const callsOf = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
@@ -19,6 +19,18 @@ test('the details show no address, and a person is marked as verified in the she
     await pressInSheet('Mark as verified')(page);
     await page.keyboard.press('Escape');
     await page.locator('button:focus', { hasText: 'Verified on' }).waitFor();
+  }));
+
+test('the details of a group end in one red row, and "More" has the other actions', () =>
+  visit('', {}, async page => {
+    await steps(inNetwork({ role: 'admin' }), details('Rowing club'), pressInDetails(/^More$/))(page);
+    await page.getByRole('menu').waitFor();
+    const more = await page.getByRole('menuitem').allInnerTexts();
+    const rows = await page.locator('.details .row').allInnerTexts();
+
+    assert.deepEqual(await page.locator('.details .row.alarm').allInnerTexts(), ['Leave group']);
+    assert.deepEqual(more.slice(1), ['Archive', 'Delete chat', 'Remove from the server…']);
+    assert.ok(!more.some(item => rows.includes(item)));
   }));
 
 test('blocking asks first, and then returns to the list', () =>

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { chooseMore } from '../screens/details.mjs';
 import {
   emptyGroup,
   friendJoins,
@@ -282,6 +283,6 @@ test('a reader reports an announcement, and an admin removes it or its chat from
     await choose('Remove from the server…', 'Remove from the server');
     assert.deepEqual((await calls(page)).slice(-2), [`report ${id}`, `purge {"messages":["${id}"]}`]);
     await details(title)(page);
-    await press('Remove from the server…')(page);
+    await chooseMore('Remove from the server…')(page);
     await see('nobody can ever write in it again')(page);
   }));

@@ -4,6 +4,10 @@ import { details, dialog, press, steps } from './steps.mjs';
 export const pressInDetails = name => page => page.locator('.details').getByRole('button', { name }).first().click();
 export const pressInSheet = name => page => page.getByRole('dialog').getByRole('button', { name }).last().click();
 
+/** Chooses from the menu "More" of the details, which is a sheet on a phone. */
+export const chooseMore = name =>
+  steps(pressInDetails(/^More$/), page => page.locator('dialog[open] button', { hasText: name }).click());
+
 export const member = (group, name) => steps(details(group), pressInDetails(name), dialog);
 
 export const pick = (...names) =>

@@ -1,3 +1,4 @@
+import { chooseMore } from './details.mjs';
 import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
 export const privateServer = page => page.evaluate(() => (window.parley.access.value = 'private'));
@@ -106,6 +107,11 @@ export default [
   [
     'purge a chat',
     '',
-    steps(inNetwork({ role: 'admin' }), details('Rowing club'), press('Remove from the server'), dialog),
+    steps(
+      inNetwork({ role: 'admin' }),
+      details('Rowing club'),
+      chooseMore('Remove from the server'),
+      see('ever write'),
+    ),
   ],
 ];

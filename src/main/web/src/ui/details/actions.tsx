@@ -1,6 +1,6 @@
-/** What the user can do with the chat: tiles at the top of the details, and rows at their end. */
+/** What the user can do with the chat: tiles at the top of the details, and rows at their end. None stands twice. */
 import type { JSX } from 'preact';
-import type { Chat, Parley } from '../../model';
+import type { Chat, Conversation, Parley } from '../../model';
 import { searchIn } from '../chat/search-state';
 import { Confirm } from '../components/confirm';
 import { Icon, type IconName } from '../components/icon';
@@ -37,7 +37,7 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
   const { muted, role } = conversation;
   const add = (): void => present(close => <AddPeople chat={chat} onClose={close} />);
   const more = (anchor: Element): void =>
-    openMenu({ title: titleOf(conversation), anchor, items: actionsOf(parley, chat) });
+    openMenu({ title: titleOf(conversation), anchor, items: moreActions(parley, conversation) });
   return (
     <div class="details-tiles">
       {role === 'admin' && <Tile icon="addPerson" label={t('details.add')} onClick={add} />}
@@ -53,25 +53,22 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
 }
 
 export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
+  const parley = useParley();
+  const { peer, role } = chat.conversation.value;
   const showExport = (): void => present(close => <ExportChat chat={chat.conversation.value} onClose={close} />);
+  const last = peer ? !peer.isMe && blockAction(parley, peer) : role && leaveAction(parley, chat);
   return (
     <Card>
       <Row icon="download" label={t('export')} onClick={showExport} />
-      {actionsOf(useParley(), chat).map(({ icon, label, danger, select }) => (
-        <Row key={icon} icon={icon} label={label} danger={danger} onClick={select} />
-      ))}
+      {last && <Row icon={last.icon} label={last.label} danger={last.danger} onClick={last.select} />}
     </Card>
   );
 }
 
-function actionsOf(parley: Parley, chat: Chat): MenuItem[] {
-  const conversation = chat.conversation.value;
-  const { peer, role } = conversation;
-  const isRequest = [parley.requests, parley.hidden].some(list => list.value.some(({ id }) => id === chat.id));
+function moreActions(parley: Parley, conversation: Conversation): MenuItem[] {
+  const isRequest = [parley.requests, parley.hidden].some(list => list.value.some(({ id }) => id === conversation.id));
   return [
     ...(isRequest ? [] : [pinAction(parley, conversation), archiveAction(parley, conversation)]),
-    ...(peer && !peer.isMe ? [blockAction(parley, peer)] : []),
-    ...(role ? [leaveAction(parley, chat)] : []),
     deleteAction(parley, conversation),
     ...moderateChat(parley, conversation),
   ];
