@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
-import type { Parley } from 'model';
+import type { Parley, SearchFilter } from 'model';
 import { fill, sender } from './dialogs';
 import {
   afterLongAbsence,
@@ -52,11 +52,14 @@ describe('a new device', () => {
 
   const fetched = (device: Parley) => until(() => !device.backfill.fetching.value, 'all messages');
 
-  async function search(device: Parley, text: string): Promise<number> {
-    device.search(text);
+  async function search(device: Parley, text: string, filter?: SearchFilter): Promise<number> {
+    device.search(text, filter);
     await until(() => device.found.value?.searching === false, 'the end of the search');
     return device.found.value!.messages.length;
   }
+
+  /** The user has written the oldest message of each dialog, and no other. */
+  const oldest = (device: Parley) => search(device, 'Message', { author: device.me.value });
 
   test('fetches all chats past one that fails, quietly, and the search says what it has not seen', async context => {
     let fails = true;
@@ -70,7 +73,7 @@ describe('a new device', () => {
 
     await until(() => device.backfill.fetching.value?.done === DIALOGS - 1, 'the other chats');
     assert.ok(isLong(pages.value[0]!), 'the newest comes first');
-    assert.equal(await search(device, 'Message 1 of'), DIALOGS - 1);
+    assert.equal(await oldest(device), DIALOGS - 1);
     assert.deepEqual(device.found.value!.unfetched, device.backfill.fetching.value);
 
     fails = false;
@@ -101,7 +104,7 @@ describe('a new device', () => {
     for (let i = 0; i < 22; i++) await send(`Missed ${i}`);
     const later = await afterLongAbsence(again);
     context.after(() => later.account.remove());
-    assert.deepEqual([await search(later, 'Missed'), await search(later, 'Message 1 of')], [22, DIALOGS]);
+    assert.deepEqual([await search(later, 'Missed'), await oldest(later)], [22, DIALOGS]);
   });
 
   test('says when the storage is full, loses no message, and goes on when there is room', async context => {
@@ -125,7 +128,7 @@ describe('a new device', () => {
 
     await fetched(device);
     assert.deepEqual(device.problems.value, []);
-    assert.deepEqual([await search(device, 'While it was full'), await search(device, 'Message 1 of')], [1, DIALOGS]);
+    assert.deepEqual([await search(device, 'While it was full'), await oldest(device)], [1, DIALOGS]);
   });
 
   test('is not kept busy by a node whose pages do not advance', async context => {

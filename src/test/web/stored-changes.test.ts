@@ -14,6 +14,9 @@ import type { Message } from 'engine/store/documents';
 import { Messages } from 'engine/store/messages/messages';
 import { newOutgoing } from 'engine/store/messages/outgoing';
 import { textIn, viewOf } from 'engine/store/messages/stored';
+import type { StoredBlock } from 'engine/store/schema';
+import { entriesOf, type Entry } from 'engine/store/search/blocks';
+import { filterOf } from 'engine/store/search/filter';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { Tabs } from 'engine/store/tabs';
 import { upgradeRows } from 'engine/store/upgrade';
@@ -207,7 +210,7 @@ test('the database of version 5 keeps its messages, which get the present sort p
   await first.messages.add(CHAT, [kept]);
   await first.store.tables.account.change('me', () => ({ address: ADA }) as never);
   const now = await openDB(first.name);
-  const stores = [...now.objectStoreNames].filter(store => !['inventory', 'signed'].includes(store));
+  const stores = [...now.objectStoreNames].filter(store => !['inventory', 'search', 'signed'].includes(store));
   const old = await openDB(name, 5, {
     upgrade(db) {
       for (const from of stores.map(store => now.transaction(store).store)) {
@@ -235,6 +238,7 @@ test('the database of version 5 keeps its messages, which get the present sort p
     ['kept'],
   );
   assert.deepEqual(await db.messagesBefore(number, orderOf(kept), 1), []);
+  assert.deepEqual(await indexOf(name), [[orderOf(kept), filterOf(kept)]]);
   assert.deepEqual([await db.needsUpgrade(), store.tables.chat.get(CHAT)!.unread], [false, 1]);
 });
 
@@ -288,6 +292,69 @@ test('no old version of a deleted text, its edits, its preview or the key of its
   assert.deepEqual(await heldBy(name), NOTHING_HELD);
 });
 
+async function blocksOf(name: string): Promise<StoredBlock[]> {
+  const db = await openDB(name);
+  return db.getAll('search').finally(() => db.close());
+}
+
+/** What the keys of now open of the search index, or of blocks that a browser has left behind. */
+async function indexOf(name: string, leftovers?: readonly StoredBlock[]): Promise<Entry[]> {
+  const { cipher } = await copyOf(name);
+  return (leftovers ?? (await blocksOf(name))).flatMap(block => {
+    try {
+      return entriesOf(cipher, block);
+    } catch {
+      return [];
+    }
+  });
+}
+
+test('the search index follows the rows, and no old version tells of a deleted, expired or replaced text', async context => {
+  context.after(() => void (env.aheadMs = 0));
+  const { name, db, number, messages } = await device(context);
+  // The texts lie in different periods, so that none gets its new key through another.
+  const start = env.now() - 600 * DAY;
+  const text = (day: number, more = {}) =>
+    message(BEN, { type: TEXT, text: `word${count}`, ...more }, start + day * DAY + count);
+  const [deleted, edited, moved, expiring] = [text(0), text(200), text(400), text(599, { timer: 2 * 86_400 })];
+  const edit = (words: string) => message(BEN, { type: EDIT, target: edited.id, text: words });
+  const leftovers: StoredBlock[] = [];
+  const add = async (...news: Message[]): Promise<void> => {
+    await messages.add(CHAT, news);
+    leftovers.push(...(await blocksOf(name)));
+  };
+  await add(deleted, edited, moved, expiring, edit('first'));
+  // These split the blocks, before and after those texts.
+  for (const day of [0, -0.001, 200]) await add(...Array.from({ length: 200 }, () => text(day)));
+  const before = new Map(await indexOf(name));
+  const gone = [deleted, edited, moved, expiring].map(one => `${orderOf(one)},${before.get(orderOf(one))}`);
+  const readable = async () => new Set((await indexOf(name, leftovers)).map(String));
+  assert.equal(before.size, 604);
+  assert.ok((await blocksOf(name)).length >= 5);
+  for (const entry of gone) assert.ok((await readable()).has(entry));
+
+  await add(message(BEN, { type: DELETE, targets: [deleted.id] }), edit('second'), {
+    ...moved,
+    hlc: hlcAt(moved.ts - 1),
+  });
+  env.aheadMs = 2 * DAY;
+  await messages.review(CHAT, [expiring.id]);
+  await renewal(name);
+
+  for (const entry of gone) assert.ok(!(await readable()).has(entry));
+  const rows = (await db.messagesAfter(number, '')).filter(({ erased }) => !erased);
+  assert.equal(rows.length, 602);
+  assert.deepEqual(
+    await indexOf(name),
+    rows.map(row => [orderOf(row), filterOf(row)]),
+  );
+
+  await db.withRows(number, async all => {
+    for (const { id } of rows) await all.get(id).then(() => all.delete(id));
+  });
+  assert.deepEqual(await blocksOf(name), []);
+});
+
 test('keys are renewed at the next start if the page was closed first, and other tabs follow', async context => {
   const { name, db, number, messages } = await device(context);
   const texts = Array.from({ length: 1_500 }, (_, i) => message(BEN, { type: TEXT, text: i % 2 ? 'kept' : 'secret' }));
@@ -325,6 +392,6 @@ test('the settings stay, and the chats start empty, if the browser has lost the 
   reads.mock.mockImplementation(missing);
   const next = await device(context, { name });
 
-  assert.deepEqual(await next.rows(), []);
+  assert.deepEqual([await next.rows(), await blocksOf(name)], [[], []]);
   assert.deepEqual(next.store.tables.settings.get('settings'), { theme: 'night' });
 });

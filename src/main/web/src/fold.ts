@@ -1,2 +1,9 @@
-/** Removes case and accents, so that a search for "elise" finds "Élise". */
-export const fold = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+/** Letters that Unicode does not split into a plain letter and an accent. */
+const PLAIN: Record<string, string> = { ı: 'i', ß: 'ss', ø: 'o', ł: 'l', đ: 'd', æ: 'ae', œ: 'oe', ς: 'σ' };
+
+/** Removes case and accents, so that a search for "elise" finds "Élise". The search index depends on it. */
+export const fold = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\p{M}ıßøłđæœς]/gu, letter => PLAIN[letter] ?? '');

@@ -804,8 +804,8 @@ export interface Found {
   readonly messages: readonly { readonly chat: Conversation; readonly message: Message }[];
   /** There are older matches than `messages`. */
   readonly capped?: boolean;
-  /** The time of the oldest message on this device. */
-  readonly since?: Time;
+  /** If no message was found: the time of the oldest one on this device. */
+  readonly since?: Time | undefined;
   /** Set if the searched chats have messages that this device has yet to fetch. The search is repeated then. */
   readonly unfetched?: Fetching | undefined;
 }

@@ -49,6 +49,7 @@ import { filesIn, SampleFiles } from './sample-files';
 import { sampleDevices } from './sample-devices';
 import { entropyOf } from '../../../main/web/src/engine/features/keys/words';
 import { pictureUrl } from '../../../main/web/src/engine/protocol/profile-picture';
+import { indexIn, wantedBy, wordsOf } from '../../../main/web/src/search-words';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
 const WORDS = 'ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic';
@@ -95,15 +96,15 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
 const mentionsMara = ({ content, own }: Message): boolean =>
   !own && content.type === 'text' && (content.mentions ?? []).some(({ me }) => me);
 
+const isIn = (text: string) => (wanted: string) => wordsOf(text).some(word => indexIn(word, wanted) >= 0);
+
 function findMessages(scenes: readonly Scene[], text: string, filter: SearchFilter): Found | undefined {
   if (!text && !filter.author && !filter.chat) return undefined;
   const messages = scenes
     .filter(({ conversation }) => !filter.chat || conversation.id === filter.chat.id)
     .flatMap(({ conversation, messages }) => messages.map(message => ({ chat: conversation, message })))
     .filter(({ message }) => !filter.author || message.author.address === filter.author.address)
-    .filter(
-      ({ message: { content } }) => content.type === 'text' && content.text.toLowerCase().includes(text.toLowerCase()),
-    )
+    .filter(({ message: { content } }) => content.type === 'text' && wantedBy(text).every(isIn(content.text)))
     .reverse()
     .sort((a, b) => b.message.time - a.message.time);
   return { text, filter, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], people: [], messages };

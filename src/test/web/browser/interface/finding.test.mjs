@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gap, replyTo } from '../screens/finding.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
+import { write } from '../screens/text.mjs';
 import { visit } from './visit.mjs';
 
 const titles = async page => [...new Set(await page.locator('.search-hit .chat-row-title .name').allTextContents())];
@@ -32,6 +33,18 @@ test('in a chat, an author alone lists their messages', () =>
     await page.locator('.search-hit').first().tap();
     await page.locator('.message.own:focus').waitFor();
     assert.equal(await page.locator('.log mark').count(), 0);
+  }));
+
+test('each word of a search is marked, in the result and in the chat, also across styles and in a link', () =>
+  visit('', {}, async page => {
+    await steps(chat('Ada'), write('The *boathouse* code is on www.example.org/boats'))(page);
+    await page.locator('#search').fill('cod boat');
+    const hit = page.locator('.search-hit', { hasText: 'www.example.org' });
+    await hit.waitFor();
+    assert.deepEqual(await hit.locator('mark').allTextContents(), ['boat', 'cod', 'boat']);
+    await hit.click();
+    await page.locator('.message:focus a mark').waitFor();
+    assert.deepEqual(await page.locator('.log mark').allTextContents(), ['boat', 'cod', 'boat']);
   }));
 
 test('a quote leads to its message, and the arrow back to the reply', () =>

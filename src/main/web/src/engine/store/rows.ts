@@ -7,6 +7,8 @@ import type { Change, Chat, DocumentType, Message, SignedCopy } from './document
 import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
+import { blockRow } from './search/blocks';
+import { filterOf } from './search/filter';
 
 /** How far back to look for a message to show in the list. */
 const LOOK_BACK = 1_000;
@@ -72,6 +74,8 @@ export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: Ro
     const { chat, order, due } = cursor.value;
     await cursor.update({ ...messageRow(cipher, chat, old.open(cursor.value), due), order });
   }
+  for await (const cursor of tx.objectStore('search'))
+    await cursor.update(blockRow(cipher, cursor.value.chat, cursor.value.last, old.openBytes(cursor.value)));
   const changes = await tx.objectStore('changes').getAll();
   await tx.objectStore('changes').clear();
   for (const row of changes) await tx.objectStore('changes').put(waitingRow(cipher, row.chat, old.open(row), row.due));
@@ -150,15 +154,23 @@ export class Rows {
   async put(message: Message, due: Time | undefined): Promise<void> {
     const row = messageRow(this.cipher, this.number, message, due);
     const old = this.places.get(message.id);
-    if (old !== undefined && old !== row.order) await this.messages.delete([this.number, old]);
+    if (old !== undefined && old !== row.order) await this.delete(message.id);
     this.places.set(message.id, row.order);
+    this.index(row.order, filterOf(message));
     await this.messages.put(row);
   }
 
   /** Deletes a message that `get` has read. */
   async delete(id: MessageId): Promise<void> {
-    await this.messages.delete([this.number, this.places.get(id)!]);
+    const order = this.places.get(id)!;
+    this.index(order, '');
+    await this.messages.delete([this.number, order]);
     this.places.delete(id);
+  }
+
+  private index(order: string, filter: string): void {
+    const { filters } = this.write;
+    filters.set(this.number, (filters.get(this.number) ?? new Map<string, string>()).set(order, filter));
   }
 
   /** Deletes the files of a message, after it was erased or deleted. */

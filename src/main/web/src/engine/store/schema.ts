@@ -30,6 +30,12 @@ export interface StoredChanges extends Sealed {
   readonly tag: string;
 }
 
+/** See `search/blocks.ts`. */
+export interface StoredBlock extends Sealed {
+  readonly chat: number;
+  readonly last: string;
+}
+
 /** See `inventory.ts`. */
 interface InventoryEntry {
   readonly chat: number;
@@ -77,6 +83,7 @@ export interface Schema extends DBSchema {
     indexes: { tag: string; closed: number; due: Time; slot: number };
   };
   changes: { key: string; value: StoredChanges; indexes: { chat: number; due: Time; slot: number } };
+  search: { key: [number, string]; value: StoredBlock; indexes: { slot: number } };
   inventory: { key: [number, string]; value: InventoryEntry; indexes: { invalid: 1 } };
   signed: { key: string; value: StoredSigned; indexes: { ts: Time; slot: number } };
   held: { key: number; value: HeldFile; indexes: { name: string; unsent: string } };
@@ -91,7 +98,7 @@ export interface Schema extends DBSchema {
 }
 
 export const CURRENT = 'current';
-export const SEALED_STORES = ['documents', 'messages', 'changes', 'signed'] as const;
+export const SEALED_STORES = ['documents', 'messages', 'changes', 'search', 'signed'] as const;
 export const STORES = [
   ...SEALED_STORES,
   'inventory',
@@ -110,6 +117,8 @@ export interface Write {
   readonly cipher: RowCipher;
   /** The transaction adds the slots in which it erases something. */
   readonly stale: Set<number>;
+  /** What it has to write to the search index, by chat and sort position. An empty filter removes the entry. */
+  readonly filters: Map<number, Map<string, string>>;
 }
 
 type UpgradeTransaction = IDBPTransaction<Schema, (typeof STORES)[number][], 'versionchange'>;
@@ -149,6 +158,11 @@ const STEPS: readonly Step[] = [
     if (!db.objectStoreNames.contains('files' as never)) return;
     db.deleteObjectStore('files' as never);
     tx.objectStore('messages').deleteIndex('file');
+  },
+  // The upgrade of the messages writes each row again, which fills the index.
+  (db, tx, from) => {
+    db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
+    if (from > 0) void tx.objectStore('upgrades').put(true, 'messages');
   },
 ];
 

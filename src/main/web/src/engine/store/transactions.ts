@@ -7,6 +7,7 @@ import { ExpectedError, isAbort, tolerate } from '../base/errors';
 import { RowCipher, WrongRowKey } from './row-cipher';
 import { resealAll } from './rows';
 import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';
+import { writeIndex } from './search/blocks';
 import { type Lock, OPEN_GENERATION, openVault, type Vault } from './vault';
 
 /** Another tab has changed or removed the encryption of the database. */
@@ -202,7 +203,9 @@ export class Transactions {
       this.checkVault(lock);
       if (state?.version !== version) throw new KeysChanged();
       const stale = new Set<number>();
-      const result = await work({ tx, cipher, stale });
+      const write: Write = { tx, cipher, stale, filters: new Map() };
+      const result = await work(write);
+      await writeIndex(write);
       if (stale.size > 0)
         await tx.objectStore('keyState').put({ ...state!, stale: [...new Set([...state!.stale, ...stale])] }, CURRENT);
       await tx.done;
@@ -251,7 +254,7 @@ async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCiphe
 
 /** The keys are lost. The account does not depend on them, and fetches again what the nodes still have. */
 async function dropUnreadableRows(tx: WriteTransaction): Promise<void> {
-  for (const name of ['messages', 'changes', 'inventory', 'signed', 'held', 'pieces'] as const)
+  for (const name of ['messages', 'changes', 'search', 'inventory', 'signed', 'held', 'pieces'] as const)
     await tx.objectStore(name).clear();
   const documents = tx.objectStore('documents');
   for (const type of ['chat', 'keys', 'keyReaders', 'keyRequests', 'coverage', 'outgoing', 'node', 'transfer'])

@@ -1,4 +1,4 @@
-/** Converts what an earlier version has stored. It had no inventory, and kept no signatures. */
+/** Converts what an earlier version has stored. It had no search index, and perhaps no inventory and no signatures. */
 import type { Address } from '../../model';
 import { isShown, isUnread } from './chat-state';
 import { changeDocument } from './database';
@@ -24,7 +24,7 @@ export async function upgradeRows(store: Store): Promise<void> {
   await store.load();
 }
 
-/** Gives the messages their longer sort positions. */
+/** Gives the messages their longer sort positions, and their entries in the search index. */
 async function upgradeChat(write: Write, number: number, self: Address): Promise<void> {
   const rows = new Rows(write, number);
   const stored = write.tx.objectStore('messages');

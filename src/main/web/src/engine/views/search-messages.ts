@@ -1,12 +1,17 @@
+/** Searches the stored messages. The index says which may match, and only those are read. */
 import type { Signal } from '@preact/signals';
-import { fold } from '../../fold';
-import type { Conversation, Found, Time } from '../../model';
+import type { ChatId, Conversation, Found, SearchFilter, Time } from '../../model';
+import { fragmentsOf, indexIn, wantedBy, wordsOf } from '../../search-words';
 import type { Successors } from '../features/succession/successors';
-import { TEXT } from '../protocol/content';
+import { EDIT, TEXT } from '../protocol/content';
 import type { MessageView } from '../protocol/conversation/message-view';
+import { hlcOf, orderOf } from '../protocol/cursors';
+import { ALL } from '../protocol/items';
 import { timeOf } from '../protocol/records';
 import { isVisible } from '../store/chat-state';
 import type { Messages } from '../store/messages/messages';
+import { candidatesIn, type Condition, messagesAt } from '../store/search/candidates';
+import { authorFragment, mentionFragment } from '../store/search/filter';
 import type { Session } from '../sync/session';
 import type { Contents } from './contents';
 
@@ -19,51 +24,99 @@ export interface MessageSearchParts {
   readonly successors: Successors;
 }
 
-/** The searchable text of a message: its text as it is shown, and the names of its files. */
-function wordsOf(parts: MessageSearchParts, { content }: MessageView): string | undefined {
-  if (content?.type !== TEXT) return undefined;
-  return [parts.contents.withNames(content), ...(content.files ?? []).map(({ name }) => name)].join(' ');
+const has = (words: readonly string[], wanted: string): boolean => words.some(word => indexIn(word, wanted) >= 0);
+
+/** Whether a message has all words: in its text as it is shown, or in the names of its files. */
+function matches({ contents }: MessageSearchParts, { content }: MessageView, wanted: readonly string[]): boolean {
+  if (content?.type !== TEXT) return false;
+  const words = wordsOf([contents.withNames(content), ...(content.files ?? []).map(({ name }) => name)].join(' '));
+  return wanted.every(one => has(words, one));
+}
+
+/** Names change, so the index has only the address of a mention. A word may be in the name that is shown for it. */
+function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonly string[], filter: SearchFilter) {
+  const named = [ALL, session.self, ...session.store.tables.person.ids.peek()].map(user => ({
+    user,
+    words: wordsOf(contents.withNames({ text: '@', mentions: [{ start: 0, end: 1, user }] })),
+  }));
+  const conditions: Condition[] = wanted.map(word => [
+    fragmentsOf(word),
+    ...named.filter(({ words }) => has(words, word)).map(({ user }) => [mentionFragment(user)]),
+  ]);
+  if (filter.author) conditions.push([[authorFragment(filter.author.address)]]);
+  return conditions;
+}
+
+/** The sort positions of the messages with an edit in the outbox. It is shown already, but is not in the index. */
+async function beingEdited({ store: { db, tables } }: Session, chat: ChatId): Promise<string[]> {
+  const outbox = tables.outgoing.ids.peek().map(id => tables.outgoing.at(id).peek()!);
+  const targets = outbox.flatMap(one => (one.chat === chat && one.type === EDIT ? one.targets! : []));
+  const stored = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
+  return stored.flatMap(message => (message ? orderOf(message) : []));
+}
+
+/** The time of the oldest message that this device has of some chats. */
+async function oldestOf({ store: { db, tables }, env }: Session, chats: readonly ChatId[]): Promise<Time> {
+  const first = await Promise.all(chats.map(id => db.messagesAfter(tables.chat.numberOf(id)!, '', 1)));
+  return first.flat().reduce((oldest, { hlc }) => Math.min(oldest, timeOf(hlc)), env.now());
 }
 
 /** Adds the newest stored messages that match to `result`, as long as this search is the current one. */
 export async function searchMessages(
   parts: MessageSearchParts,
   chats: readonly Conversation[],
-  wanted: string,
   result: Signal<Found | undefined>,
   isCurrent: () => boolean,
 ): Promise<void> {
-  const { store } = parts.session;
-  const { author } = result.peek()!.filter;
-  let oldest: Time = parts.session.env.now();
+  if (!isCurrent()) return;
+  const { session, contents } = parts;
+  const { db, tables } = session.store;
+  const { text, filter } = result.peek()!;
+  const { author } = filter;
+  const wanted = wantedBy(text);
+  const conditions = conditionsOf(parts, wanted, filter);
   // A dialog is searched with those that it continues.
-  const searched = chats.flatMap(chat =>
-    [chat.id, ...parts.successors.earlier(chat.id).peek()].map(id => ({ chat, id })),
-  );
-  for (const { chat, id } of searched) {
-    if (author && chat.peer && ![chat.peer.address, parts.session.self].includes(author.address)) continue;
-    const number = store.tables.chat.numberOf(id)!;
-    const stored = store.tables.chat.at(id).peek()!;
-    for await (const messages of store.db.pagesBack(number)) {
+  const searched = chats
+    .filter(({ peer }) => !author || !peer || [peer.address, session.self].includes(author.address))
+    .flatMap(chat => [chat.id, ...parts.successors.earlier(chat.id).peek()].map(id => ({ chat, id })));
+  const isTooOld = (order: string): boolean => {
+    const { capped, messages } = result.peek()!;
+    return capped === true && timeOf(hlcOf(order)) < messages.at(-1)!.message.time;
+  };
+
+  // Punctuation alone finds nothing.
+  for (const { chat, id } of wanted.length > 0 || !text.trim() ? searched : []) {
+    const number = tables.chat.numberOf(id)!;
+    const candidates = new Set(await beingEdited(session, id));
+    for await (const orders of candidatesIn(db, number, conditions)) {
+      if (!isCurrent()) return;
+      for (const order of orders) candidates.add(order);
+    }
+    const left = [...candidates].sort();
+    while (left.length > 0 && !isTooOld(left.at(-1)!)) {
+      const newest = left.splice(-MAX_MESSAGES).filter(order => !isTooOld(order));
+      const messages = await messagesAt(db, number, newest.reverse());
       const facts = await parts.messages.loadFacts(id);
       if (!isCurrent()) return;
-      oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
+      const stored = tables.chat.at(id).peek()!;
       const hits = messages
         .filter(message => isVisible(stored, facts, message) && (!author || message.author === author.address))
-        .filter(message => {
-          const words = wordsOf(parts, parts.contents.view(id, message));
-          return words !== undefined && fold(words).includes(wanted);
-        });
-      const { messages: before, ...found } = result.peek()!;
-      const all = [
-        ...before,
-        ...hits.reverse().map(message => ({ chat, message: parts.contents.message(id, message) })),
-      ].sort((a, b) => b.message.time - a.message.time);
-      const capped = found.capped || all.length > MAX_MESSAGES;
-      if (hits.length > 0) result.value = { ...found, capped, messages: all.slice(0, MAX_MESSAGES) };
-      // The rest of this chat is older than all results.
-      if (capped && timeOf(messages[0]!.hlc) <= all[MAX_MESSAGES - 1]!.message.time) break;
+        .filter(message => matches(parts, contents.view(id, message), wanted))
+        .map(message => ({ chat, message: contents.message(id, message) }));
+      if (hits.length > 0) result.value = withHits(result.peek()!, hits);
     }
   }
-  if (isCurrent()) result.value = { ...result.peek()!, searching: false, since: oldest };
+  const isEmpty = isCurrent() && result.peek()!.messages.length === 0;
+  const since = isEmpty
+    ? await oldestOf(
+        session,
+        searched.map(({ id }) => id),
+      )
+    : undefined;
+  if (isCurrent()) result.value = { ...result.peek()!, searching: false, since };
+}
+
+function withHits(found: Found, hits: Found['messages']): Found {
+  const all = [...found.messages, ...hits].sort((a, b) => b.message.time - a.message.time);
+  return { ...found, capped: found.capped || all.length > MAX_MESSAGES, messages: all.slice(0, MAX_MESSAGES) };
 }

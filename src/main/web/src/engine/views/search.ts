@@ -8,6 +8,9 @@ import type { MessageSearchParts } from './search-messages';
 
 const PAUSE_MS = 150;
 
+/** Whether a name has all that was typed, in any order. */
+const isIn = (name: string, wanted: string): boolean => wanted.split(/\s+/).every(part => fold(name).includes(part));
+
 export interface SearchParts extends MessageSearchParts {
   readonly conversations: Conversations;
   readonly contacts: Contacts;
@@ -39,7 +42,7 @@ export class Search {
     const wanted = fold(text.trim());
     if ((wanted || filter.author || filter.chat) && parts) {
       // Searches again when a chat is deleted or restored, when its chats are fetched, and when a contact turns up.
-      const named = () => parts.contacts.all.value.filter(({ name }) => wanted && fold(name).includes(wanted)).length;
+      const named = () => parts.contacts.all.value.filter(({ name }) => wanted && isIn(name, wanted)).length;
       const isFetched = () => !parts.progress.of(this.among(parts, filter).map(({ id }) => id));
       const mark = computed(() => `${parts.conversations.deletionMark.value} ${isFetched()} ${named()}`);
       this.stop = mark.subscribe(() => this.start(parts, text, wanted, filter));
@@ -54,9 +57,9 @@ export class Search {
     const onlyMessages = this.only || filter.author || filter.chat;
     // Short words such as "ada" occur in many addresses.
     const matches = ({ name, address }: Person): boolean =>
-      fold(name).includes(wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));
+      isIn(name, wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));
     const conversations = (onlyMessages ? [] : this.among(parts, filter)).filter(({ title, peer }) =>
-      peer ? matches(peer) : fold(title).includes(wanted),
+      peer ? matches(peer) : isIn(title, wanted),
     );
     const listed = new Set(conversations.map(({ peer }) => peer?.address));
     const people = onlyMessages
@@ -69,7 +72,7 @@ export class Search {
       if (!isCurrent()) return;
       parts.session.background(
         import('./search-messages').then(part =>
-          part.searchMessages(parts, this.among(parts, filter), wanted, this.found, isCurrent),
+          part.searchMessages(parts, this.among(parts, filter), this.found, isCurrent),
         ),
       );
     });

@@ -1,12 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { fold } from '../../fold';
 import type { Message } from '../../model';
 import { line } from '../shared/descriptions';
 import { findWords } from '../shared/find-words';
 import { brief } from '../shared/time';
+import { withMarks } from '../text/marked';
 import { plainText } from '../text/plain-text';
 
-/** The number of characters shown before and after the match. */
+/** The number of characters shown before and after the first match. */
 const BEFORE = 16;
 const AFTER = 160;
 
@@ -21,11 +21,10 @@ interface Props {
   onClick: () => void;
 }
 
-/** A message that was found, with the match marked. */
+/** A message that was found, with the matches marked. */
 export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
-  const folded = fold(wanted.trim());
   const texts = content.type === 'text' ? [plainText(content), ...(content.files ?? []).map(({ name }) => name)] : [];
-  const text = texts.find(one => one && fold(one).includes(folded)) ?? line(content, '', false);
+  const text = texts.filter(one => findWords(one, wanted).length > 0).join(' · ') || line(content, '', false);
   return (
     <li>
       <button type="button" class="chat-row search-hit" onClick={onClick}>
@@ -48,9 +47,8 @@ export function HitRow({ message: { content, time }, wanted, flag, title, author
 }
 
 function marked(text: string, wanted: string): ComponentChildren {
-  const span = findWords(text, wanted);
-  if (!span) return text.slice(0, AFTER);
-  const [start, end] = span;
+  const spans = findWords(text, wanted);
+  const [start, end] = spans[0] ?? [0, 0];
   const before = [...text.slice(0, start)];
   // The excerpt starts with a whole word, if there is one.
   const lead =
@@ -60,5 +58,5 @@ function marked(text: string, wanted: string): ComponentChildren {
           .join('')
           .replace(/^\S*\s/, '')}`
       : before.join('');
-  return [lead, <mark>{text.slice(start, end)}</mark>, text.slice(end, end + AFTER)];
+  return [lead, withMarks((from, to) => text.slice(from, to), [start, end + AFTER], spans)];
 }

@@ -1,12 +1,25 @@
 import { fold } from '../../fold';
+import { indexIn, wantedBy, WORD } from '../../search-words';
 
 export type Span = readonly [start: number, end: number];
 
-/** Where a text first has the words that the user searched for, whatever their case and accents. */
-export function findWords(text: string, words: string): Span | undefined {
-  const wanted = fold(words.trim());
-  const at = fold(text).indexOf(wanted);
-  return at < 0 || !wanted ? undefined : [unfoldedIndex(text, at), unfoldedIndex(text, at + wanted.length)];
+/** A long text could have thousands. */
+const MARKED_WORDS = 100;
+
+/** Where a text has the words that the user searched for. The spans are in order, and do not overlap. */
+export function findWords(text: string, query: string): Span[] {
+  const wanted = wantedBy(query).sort((a, b) => b.length - a.length);
+  const spans: Span[] = [];
+  for (const { 0: word, index } of text.matchAll(WORD)) {
+    const folded = fold(word);
+    const found = wanted.map(one => [indexIn(folded, one), one.length] as const).filter(([at]) => at >= 0);
+    for (const [at, length] of found.sort(([a], [b]) => a - b)) {
+      const [start, end] = [index + unfoldedIndex(word, at), index + unfoldedIndex(word, at + length)];
+      if (start < end && start >= (spans.at(-1)?.[1] ?? 0)) spans.push([start, end]);
+    }
+    if (spans.length >= MARKED_WORDS) break;
+  }
+  return spans;
 }
 
 /** Folding changes the length of a text. This finds the place in `text` that has the given index in `fold(text)`. */

@@ -44,21 +44,21 @@ export function format(content: MarkedText<Mention>): Formatted {
   return { blocks, text: blocks.map(textOf).join('\n') };
 }
 
-/** Shows the first `length` characters of `text`. `marked` is a part of `text` too. */
-export function formattedText({ blocks }: Formatted, length: number, marked: Span | undefined): JSX.Element {
+/** Shows the first `length` characters of `text`. `marked` are parts of `text` too. */
+export function formattedText({ blocks }: Formatted, length: number, marked: readonly Span[]): JSX.Element {
   let offset = 0;
   const showRun = ({ text, styles, mention }: Run<Mention>): ComponentChildren => {
     const start = offset;
     offset += text.length;
     if (start >= length) return null;
-    const isMarked = marked !== undefined && marked[0] < offset && marked[1] > start;
+    const inRun = marked.filter(([from, to]) => from < offset && to > start);
     const inner = mention ? (
-      <MentionOf mention={mention}>{isMarked ? <mark>{text}</mark> : text}</MentionOf>
+      <MentionOf mention={mention}>{inRun.length > 0 ? <mark>{text}</mark> : text}</MentionOf>
     ) : (
       <LinkifiedText
         text={text.slice(0, length - start)}
         isCut={offset > length}
-        marked={isMarked ? [marked[0] - start, marked[1] - start] : undefined}
+        marked={inRun.map(([from, to]) => [from - start, to - start])}
       />
     );
     return TAGS.reduce((all, [style, Tag]) => (styles & style ? <Tag>{all}</Tag> : all), inner);

@@ -3,6 +3,7 @@ import { openLinkIn } from '../links/opened-link';
 import { useParley } from '../shared/context';
 import type { Span } from '../shared/find-words';
 import { findLinks } from './find-links';
+import { withMarks } from './marked';
 
 /** Embeddings, overrides and isolates. One of them before a link would reorder the link's label. */
 const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
@@ -26,17 +27,13 @@ interface Props {
   text: string;
   /** The text goes on, so a link at its end may be incomplete. */
   isCut?: boolean;
-  marked?: Span;
+  marked: readonly Span[];
 }
 
 /** Renders a message as plain text; only web addresses, mail addresses and phone numbers become links. */
 export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
   const slice = (from: number, to: number): string => text.slice(from, to).replace(REORDERING, '');
-  const piece = (from: number, to: number): ComponentChildren => {
-    if (!marked || marked[1] <= from || marked[0] >= to) return slice(from, to);
-    const [start, end] = [Math.max(from, marked[0]), Math.min(to, marked[1])];
-    return [slice(from, start), <mark>{slice(start, end)}</mark>, slice(end, to)];
-  };
+  const piece = (from: number, to: number): ComponentChildren => withMarks(slice, [from, to], marked);
   const parts: ComponentChildren[] = [];
   let shown = 0;
   for (const { start, end, href, label } of findLinks(text)) {

@@ -10,7 +10,7 @@ import { format, formattedText } from './formatted-text';
 import { LinkifiedText } from './linkified-text';
 
 /** Renders the first `length` characters of a text. */
-type Show = (length: number, marked?: Span) => JSX.Element;
+type Show = (length: number, marked?: readonly Span[]) => JSX.Element;
 
 /**
  * The text of a message. `searched` are the words of a search that led here. They are marked, and the whole text is
@@ -19,7 +19,7 @@ type Show = (length: number, marked?: Span) => JSX.Element;
 export function messageText(content: MarkedText<Mention>, searched: string | undefined): JSX.Element {
   const formatted = content.markdown || content.mentions?.length ? format(content) : undefined;
   const text = formatted?.text ?? tidy(content.text);
-  const show: Show = (length, marked) =>
+  const show: Show = (length, marked = []) =>
     formatted ? (
       formattedText(formatted, length, marked)
     ) : (

@@ -1,0 +1,51 @@
+/** The Bloom filter of a message: a few bits that say which words it may have, who has written it, and whom it mentions. */
+import type { Address } from '../../../model';
+import { fragmentsOf, wordsOf } from '../../../search-words';
+import { hex } from '../../base/bytes';
+import { contentIn, EDIT, TEXT } from '../../protocol/content';
+import type { Message } from '../documents';
+
+/** With these, one filter in 100 seems to have a fragment that it does not have. */
+const BITS_PER_FRAGMENT = 10;
+const HASHES = 5;
+/** The filter of a longer text is wrong more often. */
+const MAX_FILTER_BYTES = 1_024;
+
+export const authorFragment = (author: Address): string => `by ${author}`;
+export const mentionFragment = (user: Address): string => `@${user}`;
+
+/** FNV-1a, mixed again for each bit. It needs no key: filters are encrypted, and a collision only costs a read. */
+export function hashesOf(fragment: string): number[] {
+  const hashes: number[] = [];
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < fragment.length; i++) hash = Math.imul(hash ^ fragment.charCodeAt(i), 0x01000193);
+  while (hashes.length < HASHES) hashes.push((hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d) + 1) >>> 2);
+  return hashes;
+}
+
+/** Whether the filter at some place in `bytes` has the bits of these hashes. */
+export function hasAll(bytes: Uint8Array, start: number, length: number, hashes: readonly number[]): boolean {
+  for (const hash of hashes) if (!(bytes[start + ((hash >> 3) % length)]! & (1 << (hash & 7)))) return false;
+  return true;
+}
+
+/**
+ * In hex, and empty if there is nothing to find. It covers the text and the edits in the row, since a later op can
+ * change which of them counts.
+ */
+export function filterOf(message: Message): string {
+  const text = message.closed || message.erased ? undefined : contentIn(message);
+  if (text?.type !== TEXT) return '';
+  const edits = (message.changes ?? []).flatMap(({ content }) => (content.type === EDIT ? content : []));
+  const fragments = new Set([
+    authorFragment(message.author),
+    ...[text, ...edits].flatMap(({ mentions = [] }) => mentions.map(({ user }) => mentionFragment(user))),
+    ...[text.text, ...edits.map(edit => edit.text), ...(text.files ?? []).map(({ name }) => name)]
+      .flatMap(wordsOf)
+      .flatMap(fragmentsOf),
+  ]);
+  const bytes = new Uint8Array(Math.min(Math.ceil((fragments.size * BITS_PER_FRAGMENT) / 8), MAX_FILTER_BYTES));
+  for (const fragment of fragments)
+    for (const hash of hashesOf(fragment)) bytes[(hash >> 3) % bytes.length]! |= 1 << (hash & 7);
+  return hex(bytes);
+}
