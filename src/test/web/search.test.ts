@@ -16,6 +16,7 @@ import {
   localNode,
   openGroup,
   person,
+  rowOf,
   say,
 } from './people';
 import { startProxy } from './proxy';
@@ -74,6 +75,25 @@ test('a mention is found by the name that the person has now, also after a passp
   await ada.account.lock('six words');
 
   assert.deepEqual([await search(ada, 'rows skip'), await search(ada, 'ben')], [['@Ben rows'], []]);
+});
+
+test('the mentions of the user and of everybody are listed, also when they were read', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Boats', [addressOf(ben)]);
+  const chat = await openGroup(ada, id);
+  await chat.send({ text: '@Ben rows', mentions: [{ start: 0, end: 4, address: addressOf(ben) }] });
+  await chat.send({ text: '@Ada rows', mentions: [{ start: 0, end: 4, address: addressOf(ada) }] });
+  await chat.send({ text: '@all swim', mentions: [{ start: 0, end: 4 }] });
+  await say(chat, 'Ben sails');
+  await until(() => rowOf(ben, id)?.unread === 4, 'the messages');
+  await idle(ben);
+  ben.chats.markRead(id);
+  await until(() => rowOf(ben, id)!.unread === 0, 'that they are read');
+
+  assert.deepEqual(await search(ben, '', { mentions: true }), ['@all swim', '@Ben rows']);
+  assert.deepEqual(ben.found.value!.conversations, []);
+  assert.deepEqual(await search(ben, 'row', { mentions: true }), ['@Ben rows']);
+  assert.deepEqual(await search(ada, '', { mentions: true }), []);
 });
 
 test('an edit is found while it waits in the outbox', async t => {

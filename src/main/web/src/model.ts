@@ -791,6 +791,8 @@ export interface Member {
 export interface SearchFilter {
   readonly author?: Person | undefined;
   readonly chat?: Conversation | undefined;
+  /** Only the messages that mention the user. */
+  readonly mentions?: boolean | undefined;
 }
 
 export interface Found {

@@ -99,11 +99,12 @@ const mentionsMara = ({ content, own }: Message): boolean =>
 const isIn = (text: string) => (wanted: string) => wordsOf(text).some(word => indexIn(word, wanted) >= 0);
 
 function findMessages(scenes: readonly Scene[], text: string, filter: SearchFilter): Found | undefined {
-  if (!text && !filter.author && !filter.chat) return undefined;
+  if (!text && !filter.author && !filter.chat && !filter.mentions) return undefined;
   const messages = scenes
     .filter(({ conversation }) => !filter.chat || conversation.id === filter.chat.id)
     .flatMap(({ conversation, messages }) => messages.map(message => ({ chat: conversation, message })))
     .filter(({ message }) => !filter.author || message.author.address === filter.author.address)
+    .filter(({ message }) => !filter.mentions || mentionsMara(message))
     .filter(({ message: { content } }) => content.type === 'text' && wantedBy(text).every(isIn(content.text)))
     .reverse()
     .sort((a, b) => b.message.time - a.message.time);
@@ -609,7 +610,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       const all = [...scenes.values()].filter(one => !deleted.has(one.conversation.id));
       const hits = findMessages(all, words, filter);
       found.value =
-        !hits || filter.author || filter.chat
+        !hits || filter.author || filter.chat || filter.mentions
           ? hits
           : {
               ...hits,

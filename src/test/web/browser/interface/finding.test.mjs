@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gap, replyTo } from '../screens/finding.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
-import { write } from '../screens/text.mjs';
+import { mentionMara, write } from '../screens/text.mjs';
 import { visit } from './visit.mjs';
 
 const titles = async page => [...new Set(await page.locator('.search-hit .chat-row-title .name').allTextContents())];
@@ -46,6 +46,19 @@ test('each word of a search is marked, in the result and in the chat, also acros
     await page.locator('.message:focus a mark').waitFor();
     assert.deepEqual(await page.locator('.log mark').allTextContents(), ['boat', 'cod', 'boat']);
   }));
+
+test('the list of mentions is one press away on a desktop, and in the search on a phone', async () => {
+  for (const phone of [false, true])
+    await visit('', { phone }, async page => {
+      await mentionMara(page);
+      if (phone) await page.locator('#search').tap();
+      await press('Mentions')(page);
+      await page.locator('.search-hit', { hasText: 'can you cox?' }).waitFor();
+      assert.equal(await page.locator('.search-results .chat-row', { hasNotText: '@' }).count(), 0);
+      await press(/^Mentions.*Remove filter/)(page);
+      await page.locator('.search-results').waitFor({ state: 'detached' });
+    });
+});
 
 test('a quote leads to its message, and the arrow back to the reply', () =>
   visit('', { phone: true }, async page => {

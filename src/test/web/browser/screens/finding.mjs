@@ -1,5 +1,7 @@
 import { chat, dialog, press, see, steps } from './steps.mjs';
+import { mentionMara } from './text.mjs';
 
+const openSearch = page => page.locator('#search').click();
 const type = text => page => page.locator('#search').fill(text);
 
 /** Ada replies to a message that this device does not have. The sample never finds the one named "far back". */
@@ -33,6 +35,7 @@ export default [
   ['why it is missing', '', steps(chat('Ada'), gap, press('Why?'), dialog)],
   ['suggestions', '', steps(type('ada'), see('From anyone'))],
   ['by author', '', steps(type('ada'), press(/^From Ada/), see('results'))],
+  ['mentions', '', steps(mentionMara, openSearch, press(/^Mentions/), see('can you cox?'))],
   ['choosing a chat', '', steps(type('the'), press('In any chat'), dialog)],
   ['fetching a quote', '', steps(chat('Ada'), replyTo('far back'), press('Show original'), see('Looking for'))],
 ];

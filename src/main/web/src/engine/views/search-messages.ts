@@ -44,6 +44,7 @@ function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonl
     ...named.filter(({ words }) => has(words, word)).map(({ user }) => [mentionFragment(user)]),
   ]);
   if (filter.author) conditions.push([[authorFragment(filter.author.address)]]);
+  if (filter.mentions) conditions.push([session.self, ALL].map(user => [mentionFragment(user)]));
   return conditions;
 }
 
@@ -101,6 +102,7 @@ export async function searchMessages(
       const stored = tables.chat.at(id).peek()!;
       const hits = messages
         .filter(message => isVisible(stored, facts, message) && (!author || message.author === author.address))
+        .filter(message => !filter.mentions || contents.view(id, message).mentionsUser)
         .filter(message => matches(parts, contents.view(id, message), wanted))
         .map(message => ({ chat, message: contents.message(id, message) }));
       if (hits.length > 0) result.value = withHits(result.peek()!, hits);

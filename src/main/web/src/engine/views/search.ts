@@ -40,7 +40,7 @@ export class Search {
     this.stop();
     const parts = this.parts();
     const wanted = fold(text.trim());
-    if ((wanted || filter.author || filter.chat) && parts) {
+    if ((wanted || filter.author || filter.chat || filter.mentions) && parts) {
       // Searches again when a chat is deleted or restored, when its chats are fetched, and when a contact turns up.
       const named = () => parts.contacts.all.value.filter(({ name }) => wanted && isIn(name, wanted)).length;
       const isFetched = () => !parts.progress.of(this.among(parts, filter).map(({ id }) => id));
@@ -54,7 +54,7 @@ export class Search {
 
   private start(parts: SearchParts, text: string, wanted: string, filter: SearchFilter): void {
     const run = ++this.run;
-    const onlyMessages = this.only || filter.author || filter.chat;
+    const onlyMessages = this.only || filter.author || filter.chat || filter.mentions;
     // Short words such as "ada" occur in many addresses.
     const matches = ({ name, address }: Person): boolean =>
       isIn(name, wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));

@@ -89,6 +89,10 @@ function HomeBar(): JSX.Element {
       <h1 class="truncated" tabIndex={-1}>
         <bdi>{appName(parley)}</bdi>
       </h1>
+      {/* A phone shows the filters as soon as the search is tapped. */}
+      {columns.value > 1 && (
+        <IconButton icon="at" label={t('search.mentions')} onClick={() => parley.search('', { mentions: true })} />
+      )}
       <span class={floats ? 'floating' : undefined}>
         <IconButton
           icon="edit"

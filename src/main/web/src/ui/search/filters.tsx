@@ -1,4 +1,4 @@
-/** The chips that narrow a search to one author or one chat. */
+/** The chips that narrow a search to one author, one chat, or the mentions of the user. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { fold } from '../../fold';
@@ -17,7 +17,7 @@ const SUGGEST_FROM = 3;
 /** The sheet lists no more. Typing narrows it. */
 const LISTED = 50;
 
-type Kind = keyof SearchFilter;
+type Kind = 'author' | 'chat';
 
 interface Option {
   readonly id: string;
@@ -119,6 +119,18 @@ export function Filters({ text, filter, within, onSearch }: Props): JSX.Element 
             <Icon name="down" inline />
           </button>
         ),
+      )}
+      {/* It takes a second line, which results need more. */}
+      {!within?.peer && (filter.mentions || !text) && (
+        <button
+          type="button"
+          class={filter.mentions ? 'chip' : 'chip unset'}
+          onClick={() => apply(text, { mentions: !filter.mentions })}
+        >
+          <Icon name="at" inline />
+          {t('search.mentions')}
+          {filter.mentions && <Icon name="close" inline label={t('search.removeFilter')} />}
+        </button>
       )}
     </div>
   );

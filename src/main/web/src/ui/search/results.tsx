@@ -25,13 +25,14 @@ const MAX_ROWS = 20;
 export function Results({ found }: { found: Found }): JSX.Element {
   const parley = useParley();
   const me = parley.me.value!;
-  const showsNotes = !found.filter.author && !found.filter.chat && findsNotes(found.text, me);
+  const isFiltered = Object.values(found.filter).some(Boolean);
+  const showsNotes = !isFiltered && findsNotes(found.text, me);
   // The results are a snapshot, but the menu of a row changes or deletes its chat.
   const ids = new Set(found.conversations.map(({ id }) => id));
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
     list.value.filter(({ id, peer }) => (peer?.isMe ? showsNotes : ids.has(id))),
   );
-  const wanted = found.filter.author || found.filter.chat ? undefined : found.text;
+  const wanted = isFiltered ? undefined : found.text;
   const colleagues = useColleagues(wanted);
   const listed = useListedGroups();
   const groups = (wanted ? filterGroups(listed.value ?? [], wanted) : []).filter(
