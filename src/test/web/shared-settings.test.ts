@@ -180,6 +180,21 @@ test('changes reach the other device, and a deleted chat is erased there', async
   await sent(ada, ({ kind, value }) => kind === Kind.deleted && value.slice(16, 18) === '01');
 });
 
+test('a chat is marked as unread on all devices, until one of them opens it or marks it as read', async () => {
+  const ada = await person('Ada');
+  const id = await ada.people.dialog(somebody());
+  const phone = await restored(ada);
+  await until(() => rowOf(phone, id), 'the chat');
+  const marks = () => [ada, phone].filter(one => rowOf(one, id)!.markedUnread).length;
+
+  for (const read of [() => void phone.open(id), () => ada.chats.markRead(id)]) {
+    ada.chats.markUnread(id);
+    await until(() => marks() === 2, 'the marks');
+    read();
+    await until(() => marks() === 0, 'that the marks go');
+  }
+});
+
 test('a change that was made offline is sent later, and loses against a newer one', async context => {
   const ada = await person('Ada');
   const [first, second] = [await ada.people.dialog(somebody()), await ada.people.dialog(somebody())];

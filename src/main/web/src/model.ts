@@ -345,6 +345,8 @@ export interface Conversation {
   readonly unread: number;
   /** There are more than `unread`. */
   readonly unreadCapped: boolean;
+  /** The user has marked it as unread, and has not opened it since. */
+  readonly markedUnread?: boolean;
   /** An unread message mentions the user. */
   readonly mentioned: boolean;
   /** After how many seconds new messages disappear; 0 if they stay. */
@@ -442,6 +444,8 @@ export interface Chats {
   mute(chat: ChatId, until: Time): void;
   /** Marks all messages as read. */
   markRead(chat: ChatId): void;
+  /** Marks a chat on all the user's devices, until it is opened or marked as read. Others are not told. */
+  markUnread(chat: ChatId): void;
   /** Hides a chat from the lists and the search at once. A new message brings it back, without the older ones. */
   delete(chat: ChatId): Deletion;
 }

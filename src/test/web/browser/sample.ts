@@ -222,8 +222,9 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     markRead: id => {
       called('markRead', id);
-      change(id, { unread: 0, mentioned: false });
+      change(id, { unread: 0, mentioned: false, markedUnread: false });
     },
+    markUnread: id => change(id, { markedUnread: true }),
     delete: id => {
       called('delete', id);
       const count = scenes.get(id)!.messages.length;

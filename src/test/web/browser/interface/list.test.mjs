@@ -106,6 +106,23 @@ test('on a desktop, the requests stay open until the last one is dealt with', ()
     assert.equal(await button(page, 'Message requests').count(), 0);
   }));
 
+test('a chat that is marked as unread closes, and counts in the title until it is marked as read', () =>
+  visit('', {}, async page => {
+    const choose = async name => {
+      await row(page, 'Ada Ferreira').click({ button: 'right' });
+      await page.getByRole('menuitem', { name }).click();
+    };
+    await row(page, 'Ada Ferreira').click();
+    await page.locator('.at-chat').waitFor();
+    await titleIs(page, '(2) Parley');
+
+    await choose('Mark as unread');
+    await page.locator('.at-list').getByRole('img', { name: 'Marked as unread' }).waitFor();
+    await titleIs(page, '(3) Parley');
+    await choose('Mark as read');
+    await titleIs(page, '(2) Parley');
+  }));
+
 test('the title and the icon count unread chats, and strangers can only add a dot', () =>
   visit('', {}, async page => {
     await titleIs(page, '(2) Parley');

@@ -36,6 +36,7 @@ export default [
   ['suggestions', '', steps(type('ada'), see('From anyone'))],
   ['by author', '', steps(type('ada'), press(/^From Ada/), see('results'))],
   ['mentions', '', steps(mentionMara, openSearch, press(/^Mentions/), see('can you cox?'))],
+  ['marked as unread', '', page => page.evaluate(() => window.parley.chats.markUnread(window.chatNamed('Ada')))],
   ['choosing a chat', '', steps(type('the'), press('In any chat'), dialog)],
   ['fetching a quote', '', steps(chat('Ada'), replyTo('far back'), press('Show original'), see('Looking for'))],
 ];

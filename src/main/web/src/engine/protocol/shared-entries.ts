@@ -17,6 +17,7 @@ export const Kind = {
   device: 11,
   formerSelf: 12,
   continuedAs: 13,
+  markedUnread: 14,
 } as const;
 
 /** Nothing is taken that is dated further ahead: no later change could replace it. */

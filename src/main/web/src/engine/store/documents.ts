@@ -242,6 +242,8 @@ export interface Chat {
   readonly time: Time;
   /** How many stored messages after the read position are unread. */
   readonly unread: number;
+  /** The user wants to come back to it. This leaves the read position where it is. */
+  readonly markedUnread?: boolean | undefined;
   /** The node's count of them. It is shown until this device has fetched them all. */
   readonly listedUnread?: ListedUnread | undefined;
   /** The hlcs between which this device has shown the chat as complete. A text that arrives there is late. */

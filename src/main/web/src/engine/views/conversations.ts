@@ -157,6 +157,7 @@ export class Conversations {
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
       unread: Math.min(unread, MAX_UNREAD),
       unreadCapped: unread > MAX_UNREAD || listedUnreadOf(chat)?.isCapped === true,
+      ...(chat.markedUnread && { markedUnread: true }),
       mentioned: this.isMentioned(chat),
       timer: this.timerToSend(id).value ?? timerOf(chat, this.session.env.now()),
       history: chat.history === true,

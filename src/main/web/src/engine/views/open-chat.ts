@@ -34,6 +34,8 @@ export class OpenChat {
     const { session, status, people, groups, chats, successors, isAccepted } = this.parts;
     const chat = session.store.tables.chat.at(id).peek();
     if (!chat) return;
+    if (chat.markedUnread)
+      session.background(session.store.tables.chat.change(id, old => old && { ...old, markedUnread: false }));
     if (chat.kind !== 'dm') await session.store.tables.group.read(id);
     // Only the roster's ops say whether the node of a listed group is still there.
     const roster = chat.listed && session.store.tables.network.at('current').peek()?.roster;

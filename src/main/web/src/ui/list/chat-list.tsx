@@ -4,11 +4,10 @@ import { useRef } from 'preact/hooks';
 import type { Conversation, Parley } from '../../model';
 import { useGestures } from '../components/gestures';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
-import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
+import { archiveAction, deleteAction, muteAction, pinAction, readAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
 import { go, route } from '../shared/route';
-import { t } from '../shared/texts';
 import { usePaging } from '../shared/use-paging';
 import { ChatRow } from './chat-row';
 import { useFocusKeeper } from './focus';
@@ -16,12 +15,12 @@ import { useSwipe } from './use-swipe';
 
 const isRequest = ({ requests }: Parley, { id }: Conversation): boolean => requests.peek().some(one => one.id === id);
 
-function menuOf(parley: Parley, chat: Conversation, anchor: Anchor): (MenuItem | false)[] {
+function menuOf(parley: Parley, chat: Conversation, anchor: Anchor): MenuItem[] {
   if (isRequest(parley, chat)) return [deleteAction(parley, chat)];
   return [
     pinAction(parley, chat),
     muteAction(parley, chat, anchor),
-    chat.unread > 0 && { icon: 'checks', label: t('list.markRead'), select: () => parley.chats.markRead(chat.id) },
+    readAction(parley, chat),
     archiveAction(parley, chat),
     deleteAction(parley, chat),
   ];

@@ -46,6 +46,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
             </Badge>
           )}
           {chat.unread > 0 && unreadBadge(chat)}
+          {chat.unread === 0 && chat.markedUnread && <Badge label={t('list.markedUnread')}>&ensp;</Badge>}
           {chat.pinned && <Icon name="pin" inline label={t('list.pinned')} />}
         </span>
       </button>

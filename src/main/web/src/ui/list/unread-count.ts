@@ -2,7 +2,8 @@ import { computed, effect } from '@preact/signals';
 import type { Conversation, Parley } from '../../model';
 import { titlePrefix } from '../app-name';
 
-const wantsAttention = ({ unread, muted }: Conversation): boolean => unread > 0 && !muted;
+const wantsAttention = ({ unread, markedUnread = false, muted }: Conversation): boolean =>
+  (unread > 0 || markedUnread) && !muted;
 
 function show(chats: number, hasRequest: boolean): void {
   titlePrefix.value = chats > 0 ? `(${chats}) ` : hasRequest ? '• ' : '';

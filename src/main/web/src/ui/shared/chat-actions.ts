@@ -53,6 +53,18 @@ export function muteAction({ chats }: Parley, { id, muted }: Conversation, ancho
     : { icon: 'mute', label: t('mute'), select: askHowLong };
 }
 
+export const readAction = ({ chats }: Parley, chat: Conversation): MenuItem =>
+  chat.unread > 0 || chat.markedUnread
+    ? { icon: 'checks', label: t('list.markRead'), select: () => chats.markRead(chat.id) }
+    : {
+        icon: 'chat',
+        label: t('list.markUnread'),
+        select: () => {
+          leave(chat);
+          chats.markUnread(chat.id);
+        },
+      };
+
 export const archiveAction = ({ chats }: Parley, chat: Conversation): MenuItem => ({
   icon: 'archive',
   label: t(chat.archived ? 'chat.unarchive' : 'chat.archive'),

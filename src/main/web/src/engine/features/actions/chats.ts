@@ -57,9 +57,13 @@ export class ChatActions implements Model {
     const marked = messages.rederive(id, old => {
       const position = laterHlc(old.position, old.last?.hlc ?? '0');
       const untold = old.untold || (position !== old.position && chats.tellsReads);
-      return { ...old, position, untold, late: undefined, listedUnread: undefined };
+      return { ...old, position, untold, late: undefined, listedUnread: undefined, markedUnread: false };
     });
     session.background(marked.then(() => chats.sendReadReceipts()));
+  }
+
+  markUnread(id: ChatId): void {
+    this.change(id, () => ({ markedUnread: true }));
   }
 
   delete(id: ChatId): Deletion {

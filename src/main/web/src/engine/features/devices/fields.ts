@@ -63,6 +63,11 @@ export const encodeName = (name: string): string => hex(utf8([...name].slice(0, 
 
 const optional = (value: number | string | undefined): string => (value === undefined ? '' : u64(value));
 
+function readFlag({ value }: Entry): boolean {
+  if (value && value !== '01') throw new Malformed('not a flag');
+  return value !== '';
+}
+
 function encodeDeleted({ upTo, also }: Deleted, isBack: boolean): string {
   const singles = also.map(stamp => stamp.split(' ')).map(([hlc, author]) => u64(hlc!) + author!.slice(2));
   return u64(upTo) + (isBack ? '01' : '00') + singles.sort().slice(-MAX_SINGLES).join('');
@@ -137,6 +142,11 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
     },
   },
   {
+    kind: Kind.markedUnread,
+    read: ({ markedUnread }) => (markedUnread ? '01' : ''),
+    write: (chat, entry) => ({ ...chat, markedUnread: readFlag(entry) }),
+  },
+  {
     kind: Kind.deleted,
     read: ({ deleted, unlisted }) => deleted && encodeDeleted(deleted, !unlisted),
     write: withDeleted,
@@ -177,10 +187,7 @@ export const PERSON_FIELDS: readonly Field<Person>[] = [
   {
     kind: Kind.blocked,
     read: ({ blocked }) => (blocked ? '01' : ''),
-    write(person, { value }) {
-      if (value && value !== '01') throw new Malformed('not a flag');
-      return { ...person, blocked: value !== '' };
-    },
+    write: (person, entry) => ({ ...person, blocked: readFlag(entry) }),
   },
   {
     kind: Kind.formerSelf,
