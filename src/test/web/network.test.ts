@@ -511,6 +511,15 @@ test('attack: a node does not stay in under a second key, also if its link was r
   );
 });
 
+test('files stay as long as messages, also for ever', async context => {
+  context.after(() => admin.configure({ messageDays: 365 }));
+  await until(() => ada.files.days.value === 365, 'a year');
+
+  await admin.configure({ messageDays: 0 });
+
+  await until(() => ada.files.days.value === Infinity, 'no limit');
+});
+
 test('a file above the quota fails with the limit, and a text goes on', async context => {
   context.after(() => admin.configure({ quota: 1_000_000_000 }));
   await admin.configure({ quota: 100 });

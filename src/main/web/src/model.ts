@@ -646,7 +646,7 @@ export interface ChatFile {
 export interface Files {
   /** The size in bytes of the largest file that can be sent. */
   readonly largest: ReadonlySignal<number>;
-  /** For how many days the nodes keep files; undefined if the node has not said it yet. */
+  /** For how many days the nodes keep files, which may be infinite; undefined if the node has not said it yet. */
   readonly days: ReadonlySignal<number | undefined>;
   /**
    * The bytes that files take, without those that are not sent yet. The largest chat comes first. `expired` is the part

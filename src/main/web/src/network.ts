@@ -6,6 +6,7 @@ import type { LostAccount, ReplaceOptions } from './succession';
 /** 0 means for ever, or no limit. Sizes are in bytes. */
 export interface NetworkSettings {
   readonly messageDays: number;
+  /** Here 0 means as long as messages. */
   readonly fileDays: number;
   readonly quota: number;
   readonly largestFile: number;

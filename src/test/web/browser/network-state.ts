@@ -176,7 +176,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
 
   const roster: SampleNetwork['roster'] = {
     enter: more => {
-      const settings = { messageDays: 365, fileDays: 30, quota: 500 * MB, largestFile: 100 * MB };
+      const settings = { messageDays: 365, fileDays: 0, quota: 500 * MB, largestFile: 100 * MB };
       access.value = 'private';
       people = colleaguesOf(more?.people ?? 42);
       network.value = { name: NAME, people: 42, role: 'member', settings, stored: 96 * MB, ...more };

@@ -96,13 +96,16 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
     assert.equal(await days.inputValue(), '365');
     await days.selectOption('30');
     await confirm(page, 'Shorten the time');
-    await page.getByLabel('Keep files for', { exact: true }).selectOption('7');
+    const fileDays = page.getByLabel('Keep files for', { exact: true });
+    await fileDays.selectOption('7');
     await confirm(page, 'Shorten the time');
+    await fileDays.selectOption('Same as messages');
     await page.getByLabel('Largest file').selectOption('No limit');
     await page.getByLabel('Storage per person').selectOption('No limit');
     assert.deepEqual(await changes(page), [
       'configure {"messageDays":30}',
       'configure {"fileDays":7}',
+      'configure {"fileDays":0}',
       'configure {"largestFile":0}',
       'configure {"quota":0}',
     ]);

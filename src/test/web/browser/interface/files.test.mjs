@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LOADING, photos, receive, share, textFile } from '../screens/files.mjs';
+import { keepFor, LOADING, photos, receive, share, textFile } from '../screens/files.mjs';
 import { chat, details, goTo } from '../screens/steps.mjs';
 import { calls, loads, visit } from './visit.mjs';
 
@@ -231,6 +231,27 @@ test('old files that the device lacks show as expired, and the storage page warn
     await page.getByText('Files are kept for 2 days').waitFor();
     await page.locator('.page').getByRole('button', { name: 'Ada Ferreira' }).click();
     await page.getByText(/5.6 MB. of them have expired on the server, and will be lost for good/).waitFor();
+  }));
+
+test('files say until when they are available, but only if their message stays longer', () =>
+  visit('', {}, async page => {
+    await page.clock.setFixedTime(new Date('2031-03-01T12:00Z'));
+    await chat('Ada')(page);
+    const message = row(page, await receive(page, [{ name: 'Tides.pdf' }, { width: 16, height: 9, milliseconds: 1 }]));
+    const until = message.getByText(/Available until .*31 March/);
+    for (const messageDays of [365, 0]) {
+      await keepFor(messageDays, 30)(page);
+      await until.nth(1).waitFor();
+      await keepFor(messageDays, messageDays || Infinity)(page);
+      await message.getByText('Available until').first().waitFor({ state: 'detached' });
+    }
+    await keepFor(365, 30)(page);
+    await message.locator('.document').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Info' }).click();
+    await page
+      .getByRole('dialog')
+      .getByText(/Files expire on the server.*31 March/)
+      .waitFor();
   }));
 
 test('an upload keeps its progress without a connection, and a cancel puts its caption back', () =>

@@ -66,6 +66,22 @@ async function troubles(page) {
   await see('1.3 MB')(page);
 }
 
+export const keepFor = (messageDays, fileDays) => page =>
+  page.evaluate(
+    ([messageDays, fileDays]) => {
+      const { connection, files } = window.parley;
+      connection.value = { ...connection.value, messageDays };
+      files.days.value = fileDays;
+    },
+    [messageDays, fileDays],
+  );
+
+async function expiring(page) {
+  await receive(page, { name: 'Regatta programme.pdf' });
+  await receive(page, { name: 'start.mp4', width: 320, height: 180, milliseconds: 74_000, preview: PREVIEW });
+  await page.locator('.video').getByText('Available until').waitFor();
+}
+
 async function albums(page) {
   await receive(page, photos(4), [], 'This morning on the river');
   await receive(page, photos(2));
@@ -125,6 +141,7 @@ export default [
   ['drop', '', steps(chat('Ada'), drag)],
   ['bubbles', '', steps(chat('نور'), page => page.locator('.photo img').nth(1).waitFor())],
   ['trouble', '', steps(chat('Ada'), troubles)],
+  ['expiring', '', steps(chat('Ada'), keepFor(365, 30), expiring)],
   ['albums', '', steps(chat('Ada'), albums)],
   ['album trouble', '', steps(chat('Ada'), albumTroubles)],
   ['gallery', '', gallery],

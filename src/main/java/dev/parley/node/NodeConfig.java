@@ -380,7 +380,7 @@ public record NodeConfig(
         new StoreOptions.Files(
             Duration.ofDays(
                 settings.integer(
-                    "store.file_days", (int) defaults.files().retention().toDays(), 1, 36_500)),
+                    "store.file_days", (int) defaults.files().retention().toDays(), 0, 36_500)),
             settings.number("store.largest_file_mb", defaults.files().largest() / MIB, 0, 2_048)
                 * MIB),
         defaults.maxReplayBytes(),

@@ -10,7 +10,7 @@ import { bytes } from '../operator/figures';
 import { t } from '../operator/texts';
 import { change, showError } from './changes';
 
-/** 0 is for ever, or no limit. */
+/** 0 is for ever, or no limit. For the days of files it is as long as messages. */
 const DAYS = [7, 30, 90, 365, 0];
 const QUOTAS = [100e6, 500e6, 1e9, 5e9, 20e9, 0];
 const FILE_SIZES = [10e6, 50e6, 100 * 2 ** 20, 500e6, 1e9, 0];
@@ -18,6 +18,8 @@ const FILE_SIZES = [10e6, 50e6, 100 * 2 ** 20, 500e6, 1e9, 0];
 const unlimitedLast = (value: number): number => value || Number.MAX_VALUE;
 
 const describeDays = (count: number): string => (count ? t('settings.days', { count }) : t('settings.forever'));
+
+const describeFileDays = (count: number): string => (count ? describeDays(count) : t('settings.likeMessages'));
 
 const describeSize = (size: number): string => (size ? bytes(size) : t('settings.unlimited'));
 
@@ -36,12 +38,13 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
   };
   const keepFor = (setting: 'messageDays' | 'fileDays', days: number): void => {
     const changed = { [setting]: days };
-    if (unlimitedLast(days) >= unlimitedLast(settings[setting])) return apply(changed);
+    const effective = (value: number): number => value || (setting === 'fileDays' ? settings.messageDays : 0);
+    if (unlimitedLast(effective(days)) >= unlimitedLast(effective(settings[setting]))) return apply(changed);
     setWanted(changed);
     const question = setting === 'fileDays' ? 'settings.shortenFiles' : 'settings.shorten';
     present(close => (
       <Confirm
-        title={t(`${question}.title`, { time: describeDays(days) })}
+        title={t(`${question}.title`, { time: describeDays(effective(days)) })}
         text={t(`${question}.text`)}
         action={t('settings.shorten')}
         danger
@@ -66,7 +69,7 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
         setting="keepFiles"
         value={shown.fileDays}
         options={DAYS}
-        describe={describeDays}
+        describe={describeFileDays}
         onChange={days => keepFor('fileDays', days)}
       />
       <SelectRow

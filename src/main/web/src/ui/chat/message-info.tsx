@@ -4,6 +4,7 @@ import type { Chat, Copies, Delivery, Message, Person } from '../../model';
 import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
+import { useEarlyExpiry } from '../files/file-state';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { describeDelivery, describeProblem } from '../shared/descriptions';
@@ -11,7 +12,7 @@ import { copyDiagnostics, diagnosticsOf } from '../shared/errors';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { DELIVERY_ICONS } from '../shared/ticks';
-import { exact } from '../shared/time';
+import { date, exact } from '../shared/time';
 
 interface Props {
   chat: Chat;
@@ -23,6 +24,7 @@ interface Props {
 export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
   const { author, time, delivery, encrypted, edited, disappears } =
     chat.messages.value.find(({ id }) => id === message.id) ?? message;
+  const expiry = useEarlyExpiry(message);
   const inGroup = chat.conversation.value.kind !== 'dialog';
   const isSent = delivery !== undefined && serversWith(delivery) > 0;
   const [copies, setCopies] = useState<Copies>('unknown');
@@ -37,6 +39,7 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
         {delivery && <DeliveryRows delivery={delivery} isMissing={copies === 'missing'} />}
         {edited && <Row icon="edit" label={t('info.edited')} detail={exact(edited)} />}
         {disappears && <Row icon="timer" label={t('info.disappears')} detail={exact(disappears)} />}
+        {expiry && <Row icon="clock" label={t('info.filesExpire')} detail={date(expiry)} />}
         <Row icon={encrypted ? 'lock' : 'unlock'} label={t(encrypted ? 'encrypted' : 'message.plain')} />
       </Card>
       {inGroup && delivery?.state === 'read' && (

@@ -10,6 +10,7 @@ import { saveFile } from './file-actions';
 import {
   canRetry,
   describeExpired,
+  describeExpiry,
   describeFailure,
   describeFile,
   describeProgress,
@@ -17,6 +18,7 @@ import {
   filesOf,
   isInterrupted,
   receivedOf,
+  useEarlyExpiry,
   useIsExpired,
 } from './file-state';
 import { Meter } from './picture';
@@ -26,6 +28,7 @@ export function Document(props: FileProps): JSX.Element {
   const { chat, message, index, file } = props;
   const { connection } = useParley();
   const isExpired = useIsExpired(props);
+  const expiry = useEarlyExpiry(message);
   const source = chat.file(message.id, index);
   const state = source.state.value;
   const name = file.name || t('file');
@@ -62,6 +65,7 @@ export function Document(props: FileProps): JSX.Element {
       <div class="document-text">
         <bdi class="document-name">{name}</bdi>
         {received !== undefined && <Meter value={received} label={t('file.receiving')} />}
+        {expiry && !isExpired && <small>{describeExpiry(expiry)}</small>}
         <small>{facts()}</small>
         {state.state === 'failed' && !isWaiting && (
           <small class="document-failure" role="alert">

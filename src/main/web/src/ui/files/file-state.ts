@@ -1,9 +1,11 @@
 /** The state of a message's files, and the words for it. */
+import { DAY } from '../../engine/base/time';
 import { hasExpired } from '../../file-format';
-import type { Attachment, Chat, FileState, Format, Message } from '../../model';
+import type { Attachment, Chat, FileState, Format, Message, Time } from '../../model';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
+import { date } from '../shared/time';
 import { bytes } from '../shared/units';
 
 export type Failed = Extract<FileState, { state: 'failed' }>;
@@ -48,6 +50,18 @@ export function useIsExpired({ chat, message, index }: FileProps): boolean {
   if (state.state === 'failed') return state.reason === 'gone';
   return state.state === 'absent' && !state.stored && hasExpired(message.time, Date.now(), days);
 }
+
+/** When the nodes delete a message's files; undefined if that is past, or if the message goes no later. */
+export function useEarlyExpiry(message: Message): Time | undefined {
+  const { files, connection } = useParley();
+  const [days, { messageDays }] = [files.days.value, connection.value];
+  if (days === undefined || messageDays === undefined || days >= (messageDays || Infinity)) return undefined;
+  const time = message.time + days * DAY;
+  return filesOf(message).length > 0 && time > Date.now() && time < (message.disappears ?? Infinity) ? time : undefined;
+}
+
+/** For example "Available until 3 February". */
+export const describeExpiry = (time: Time): string => t('file.until', { date: date(time) });
 
 /** The part of a file that has arrived, from 0 to 1; undefined unless it is on its way. */
 export const receivedOf = (state: FileState): number | undefined =>

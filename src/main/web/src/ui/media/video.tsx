@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon } from '../components/icon';
-import type { FileProps } from '../files/file-state';
+import { describeExpiry, type FileProps, useEarlyExpiry } from '../files/file-state';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { playLength } from './clock';
@@ -15,12 +15,14 @@ const INLINE_PX = 200;
 export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): JSX.Element {
   const { name, size, milliseconds } = props.file;
   const { player, progress, isExpired } = useFilePlayer(props);
+  const expiry = useEarlyExpiry(props.message);
   const frame = useRef<HTMLDivElement>(null);
   const isOpen = player.isOpen.value;
   const failure = player.failure.value;
   const label = name || t('media.video');
   const length = isExpired ? t('photo.gone') : milliseconds > 1 ? playLength(milliseconds / 1000) : '';
-  const facts = length ? `${length} · ${bytes(size)}` : bytes(size);
+  const until = expiry && !isExpired && !isSmall && describeExpiry(expiry);
+  const facts = [length, bytes(size), until].filter(Boolean).join(' · ');
   const hadFocus = frame.current?.contains(document.activeElement);
   useLayoutEffect(() => {
     // The button and the video take turns.

@@ -83,7 +83,9 @@ export function Storage(): JSX.Element {
       <ErrorMessage of={problem} />
       {(days !== undefined || network) && (
         <Card label={t('storage.server')} hint={network && t('storage.server.text')}>
-          {days !== undefined && <Row icon="clock" label={t('storage.days', { count: days })} />}
+          {days !== undefined && (
+            <Row icon="clock" label={days < Infinity ? t('storage.days', { count: days }) : t('storage.forever')} />
+          )}
           {network && <QuotaRow network={network} />}
         </Card>
       )}

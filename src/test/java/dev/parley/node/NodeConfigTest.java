@@ -72,6 +72,14 @@ class NodeConfigTest {
   }
 
   @Test
+  void files_stay_as_long_as_messages_unless_they_have_days_of_their_own() {
+    String store = "[store]\nretention_days = 90\n";
+
+    assertThat(load(store).options().store().fileRetention()).hasDays(90);
+    assertThat(load(store + "file_days = 7").options().store().fileRetention()).hasDays(7);
+  }
+
+  @Test
   void the_shipped_file_names_every_setting() throws IOException {
     String shipped = Files.readString(NodeConfig.DEFAULT_FILE);
     Settings settings = new Settings();

@@ -59,7 +59,7 @@ final class SampleDirectory {
   private static final Bytes NONCE = Bytes.of(new byte[16]);
 
   static final Bytes BENS_IDENTITY = Bytes.of(new byte[] {1, 2, 3});
-  static final NetworkSettings SETTINGS = new NetworkSettings(90, 30, 5_000_000, 1_000_000);
+  static final NetworkSettings SETTINGS = new NetworkSettings(90, 0, 5_000_000, 1_000_000);
 
   static final SampleFile FILE = SampleFile.of(ADA.address(), 1_040, 1);
   static final SampleFile WITHDRAWN = SampleFile.of(ADA.address(), 1_040, 2);

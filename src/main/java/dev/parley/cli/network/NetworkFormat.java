@@ -26,7 +26,7 @@ final class NetworkFormat {
     return List.of(
         "name            " + Printable.quoted(network.name()),
         "message days    " + days(it.messageDays()),
-        "file days       " + days(it.fileDays()),
+        "file days       " + (it.fileDays() == 0 ? "as long as messages" : it.fileDays()),
         "quota           " + limit(it.quota()),
         "largest file    " + limit(it.largestFile()));
   }

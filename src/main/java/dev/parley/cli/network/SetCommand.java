@@ -20,7 +20,11 @@ final class SetCommand extends Command implements Runnable {
       option("--message-days", "DAYS", Long.class, "How long nodes keep messages; 0 is for ever.")
           .parsedBy(SetCommand::days);
   private final Argument<Long> fileDays =
-      option("--file-days", "DAYS", Long.class, "How long nodes keep files; 0 is for ever.")
+      option(
+              "--file-days",
+              "DAYS",
+              Long.class,
+              "How long nodes keep files; 0 is as long as messages.")
           .parsedBy(SetCommand::days);
   private final Argument<Long> quota =
       option(

@@ -60,7 +60,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
           "--file-days",
           "DAYS",
           int.class,
-          "For a stopped node that is not private: its store.file_days (default: 30).");
+          "For a stopped node that is not private: its store.file_days (default: 0).");
   private final Argument<Boolean> json = flag("--json", "Print the summary as JSON.");
 
   public ImportCommand() {
@@ -78,8 +78,8 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     if (retentionDays.get() != null && retentionDays.get() < 1) {
       throw wrongUsage("--retention-days needs at least one day");
     }
-    if (fileDays.get() != null && fileDays.get() < 1) {
-      throw wrongUsage("--file-days needs at least one day");
+    if (fileDays.get() != null && fileDays.get() < 0) {
+      throw wrongUsage("--file-days cannot be negative");
     }
     Path data = operator.directory();
     Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data);

@@ -78,7 +78,7 @@ public final class Retention {
       StoreOptions options = database.options();
       return new Retention(
           database,
-          domain -> domain == Domain.FILES ? options.files().retention() : options.retention(),
+          domain -> domain == Domain.FILES ? options.fileRetention() : options.retention(),
           time);
     }
     Map<Domain, RetentionDays> days = new EnumMap<>(Domain.class);

@@ -76,7 +76,7 @@ final class RetentionDays {
   void update(RosterSummary roster) {
     if (roster.root() != null) {
       NetworkSettings settings = roster.settings();
-      long days = domain == Domain.FILES ? settings.fileDays() : settings.messageDays();
+      long days = domain == Domain.FILES ? settings.effectiveFileDays() : settings.messageDays();
       change(days <= 0 || days > FOREVER ? FOREVER : days);
     }
     hasRoster = roster.root() != null;

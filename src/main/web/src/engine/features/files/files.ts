@@ -44,9 +44,11 @@ export class Files {
     const roster = this.tables.network.get('current')?.roster;
     return Math.min(MAX_FILE_BYTES, (this.status.value.largestFile ?? roster?.settings.largestFile) || Infinity);
   });
-  readonly days = computed(
-    () => this.status.value.fileDays ?? this.tables.network.get('current')?.roster?.settings.fileDays,
-  );
+  readonly days = computed(() => {
+    const settings = this.tables.network.get('current')?.roster?.settings;
+    const days = this.status.value.fileDays ?? (settings && (settings.fileDays || settings.messageDays));
+    return days === 0 ? Infinity : days;
+  });
   readonly budget: Budget;
   readonly api: FileApi;
   readonly uploadAgain: UploadAgain;

@@ -82,6 +82,21 @@ class MessageDaysTest {
   }
 
   @Test
+  void files_stay_as_long_as_messages_unless_they_have_days_of_their_own() throws RocksDBException {
+    found();
+    store.replica(Records.file(root, user(2), 1, 1_040, NOW).stamped(Hlc.of(NOW, 0)));
+    pass(35 * DAY_MS);
+    assertThat(store.writes.expire(9)).isZero();
+    assertThat(store.trees.of(Domain.FILES).count()).isOne();
+
+    configure(Term.FILE_DAYS, 400);
+    configure(0);
+    assertThat(store.retention.days(Domain.FILES)).isEqualTo(400);
+    configure(Term.FILE_DAYS, 0);
+    assertThat(store.retention.cutoffMs(Domain.FILES)).isZero();
+  }
+
+  @Test
   void files_have_their_own_days_and_their_own_week() throws RocksDBException {
     found();
     long ts = NOW - 10 * DAY_MS;
@@ -90,7 +105,7 @@ class MessageDaysTest {
     configure(Term.FILE_DAYS, 3);
     pass(6 * DAY_MS);
     restart();
-    assertThat(store.retention.days(Domain.FILES)).isEqualTo(30);
+    assertThat(store.retention.days(Domain.FILES)).isEqualTo(365);
     assertThat(store.writes.expire(9)).isZero();
     pass(DAY_MS + 2 * HOUR_MS);
     assertThat(store.writes.expire(9)).isOne();

@@ -46,14 +46,12 @@ public record StoreOptions(
   public static final long DEFAULT_MIN_FREE_DISK_BYTES = 256L << 20;
 
   /**
-   * @param retention how long files are kept
+   * @param retention how long files are kept; zero for as long as messages
    * @param largest the largest file that a client may send, before encryption; 0 for no limit
    */
   public record Files(Duration retention, long largest) {
     public static final Files DEFAULTS =
-        new Files(
-            Duration.ofDays(NetworkSettings.DEFAULTS.fileDays()),
-            NetworkSettings.DEFAULTS.largestFile());
+        new Files(Duration.ZERO, NetworkSettings.DEFAULTS.largestFile());
   }
 
   /** The defaults for {@code directory}. */
@@ -71,6 +69,11 @@ public record StoreOptions(
         Files.DEFAULTS,
         Runtime.getRuntime().maxMemory() / 4,
         null);
+  }
+
+  /** How long files are kept, unless the node is private. */
+  public Duration fileRetention() {
+    return files.retention().isZero() ? retention : files.retention();
   }
 
   /** The same for a database in another directory. */
