@@ -7,11 +7,11 @@ import { JoinLink } from 'engine/features/network/link';
 import { sendOps } from 'engine/sync/op-sender';
 import { writeTerms } from 'engine/protocol/terms';
 import type { WireIdentity, WireMessage } from 'engine/protocol/wire';
-import type { Parley } from 'model';
+import type { Chat, Parley } from 'model';
 import type { Admin } from 'network';
 import { Node, privateNetwork } from './nodes.mjs';
 import { random } from './environment';
-import { fileWith, newFile } from './files';
+import { fileWith, messageWith, newFile } from './files';
 import {
   addressOf,
   browser,
@@ -532,6 +532,34 @@ test('a file above the quota fails with the limit, and a text goes on', async co
     chat.messages.value.flatMap(({ delivery }) => (delivery?.state === 'failed' ? delivery.problem : [])),
     [{ code: 'quota_exceeded', limit: 100 }],
   );
+});
+
+test('a member sees her quota fill, and gets it back by deleting her largest file', async context => {
+  context.after(() => admin.configure({ quota: 1_000_000_000 }));
+  await admin.configure({ quota: 500_000 });
+  const olga = await colleague('Olga');
+  const send = async (chat: Chat, name: string, size: number): Promise<void> => {
+    await chat.send({ text: name, files: [newFile(new Uint8Array(size), { name })] });
+    await say(chat, `After ${name}`);
+    await idle(olga);
+  };
+  const listed = async () => (await olga.files.sent()).map(({ files, size }) => `${files[0]!.name} ${size}`);
+  await (await dialog(ada, olga)).send({ text: 'Not hers', files: [newFile('Ada pays for this')] });
+  const first = await dialog(olga, ada);
+  await messageWith(first, 'Not hers');
+  await send(first, 'small', 50_000);
+  const second = await openGroup(olga, await olga.groups.create('group', 'Archive', []));
+  await send(second, 'large', 400_000);
+  await until(() => olga.network.value!.stored > 450_000, 'that she sees what she stores');
+  assert.deepEqual(await listed(), ['large 400000', 'small 50000']);
+
+  const [largest] = await olga.files.sent();
+  await idle(olga);
+  await largest!.delete();
+
+  await until(() => olga.network.value!.stored < 150_000, 'that the space is free');
+  await send(second, 'next', 300_000);
+  assert.deepEqual(await listed(), ['next 300000', 'small 50000']);
 });
 
 test('the purge of a message takes its files and their thumbnails', async () => {

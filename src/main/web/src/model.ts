@@ -658,6 +658,20 @@ export interface Files {
   }>;
   /** Deletes the files of a chat, or of all chats. They can be loaded again while the nodes keep them. */
   clear(chat?: ChatId): Promise<void>;
+  /** The user's largest messages with files that the nodes still keep and the user may delete, the largest first. */
+  sent(): Promise<readonly SentFiles[]>;
+}
+
+/** The files of one message of the user. */
+export interface SentFiles {
+  readonly id: MessageId;
+  readonly chat: Conversation;
+  readonly time: Time;
+  readonly files: readonly Attachment[];
+  /** In bytes, with the thumbnails. */
+  readonly size: number;
+  /** Deletes the message for everybody, which frees that much of the quota. */
+  delete(): Promise<void>;
 }
 
 export interface Message {

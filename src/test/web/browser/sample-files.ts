@@ -2,12 +2,14 @@ import { signal } from '@preact/signals';
 import {
   type Attachment,
   type ChatFile,
+  type Conversation,
   type Files,
   type FileState,
   type Format,
   type Message,
   type MessageId,
   Refusal,
+  type SentFiles,
 } from 'model';
 import { formatOf, hasExpired, kindOf } from '../../../main/web/src/file-format';
 import { paintPhoto } from './scenery';
@@ -101,7 +103,10 @@ export class SampleFiles implements Files {
   private readonly cleared = new Set<string>();
 
   constructor(
-    private readonly chats: () => ReadonlyMap<string, { readonly messages: readonly Message[] }>,
+    private readonly chats: () => ReadonlyMap<
+      string,
+      { readonly conversation: Conversation; readonly messages: readonly Message[] }
+    >,
     private readonly called: Called,
   ) {}
 
@@ -139,6 +144,20 @@ export class SampleFiles implements Files {
       .filter(({ chat, bytes }) => bytes > 0 && !this.cleared.has(chat))
       .sort((a, b) => b.bytes - a.bytes);
     return { total: chats.reduce((sum, { bytes }) => sum + bytes, 0), chats };
+  }
+
+  async sent(): Promise<SentFiles[]> {
+    return [...this.chats().values()]
+      .flatMap(({ conversation: chat, messages }) =>
+        messages
+          .filter(message => message.own && filesIn(message).length > 0)
+          .map(message => {
+            const [{ id, time }, files] = [message, filesIn(message)];
+            const size = files.reduce((sum, file) => sum + file.size, 0);
+            return { id, chat, time, files, size, delete: async () => this.called('deleteMessages', id) };
+          }),
+      )
+      .sort((a, b) => b.size - a.size);
   }
 
   async clear(chat?: string): Promise<void> {

@@ -106,6 +106,7 @@ export async function openParley(
       days: computed(() => user()?.files.days.value),
       usage: () => activeUser(user()).files.budget.usage(activeUser(user()).files.days.peek()),
       clear: chat => activeUser(user()).files.budget.clear(chat),
+      sent: async () => (await import('./views/sent-files')).largestSentFiles(activeUser(user())),
     },
     people: new PeopleActions(env, user, base),
     groups: {

@@ -13,7 +13,7 @@ import { Eraser } from './features/eraser';
 import { Files } from './features/files/files';
 import { watchDueGroups } from './features/listed/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
-import { watchJoins, watchLinks, watchNetworkName } from './features/network/watchers';
+import { watchJoins, watchLinks, watchNetworkName, watchQuota } from './features/network/watchers';
 import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
@@ -275,6 +275,7 @@ export class User {
       watchLinks(this),
       watchNetworkName(this),
       watchJoins(this),
+      watchQuota(this),
       watchSuccessions(this),
       roster.watchPeople(),
     ];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keepFor, LOADING, photos, receive, share, textFile } from '../screens/files.mjs';
-import { chat, details, goTo } from '../screens/steps.mjs';
+import { keepFor, LOADING, photos, receive, sendLargeFiles, share, textFile } from '../screens/files.mjs';
+import { chat, details, goTo, inNetwork } from '../screens/steps.mjs';
 import { calls, loads, visit } from './visit.mjs';
 
 const attached = page => page.getByRole('list', { name: 'Attachments' }).getByRole('listitem');
@@ -437,6 +437,21 @@ test('the storage page clears a chat’s files after asking, and sets the limit'
     await page.getByRole('button', { name: 'Keep up to' }).click();
     await page.getByRole('radio', { name: '2 GB' }).check();
     assert.equal(await page.evaluate(() => window.parley.settings.value.fileBudget), 2e9);
+  }));
+
+test('the warning about the quota leads to the largest files, which are deleted after asking', () =>
+  visit('', {}, async page => {
+    await inNetwork({ stored: 472e6 })(page);
+    await chat('Ada')(page);
+    await sendLargeFiles(page);
+    const id = await page.evaluate(() => window.parley.opened.value.messages.value.at(-1).id);
+    await page.getByRole('button', { name: 'Free up space' }).click();
+    const largest = page.locator('.page').getByRole('button', { name: /^Final race.mp4.*94 MB.*Ada/ });
+    await largest.click();
+    assert.deepEqual(await called(page, 'deleteMessages'), []);
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete for everyone' }).click();
+    await page.locator('.page').getByText('Final race').waitFor({ state: 'detached' });
+    assert.deepEqual(await called(page, 'deleteMessages'), [`deleteMessages ${id}`]);
   }));
 
 test('a share joins the draft of the chosen chat, once, and is not sent', () =>

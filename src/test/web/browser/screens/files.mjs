@@ -1,4 +1,4 @@
-import { chat, details, dialog, press, see, steps } from './steps.mjs';
+import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
 /** Ada sends a file, or an array of them, to the open chat. Returns the message's id; `window.state` is the first file's state. */
 export const receive = (page, files, states, text = '') =>
@@ -82,6 +82,28 @@ async function expiring(page) {
   await page.locator('.video').getByText('Available until').waitFor();
 }
 
+/** The user has sent large files to the open chat. */
+export const sendLargeFiles = page =>
+  page.evaluate(() => {
+    const { parley, people } = window;
+    const document = { width: 0, height: 0, milliseconds: 0, preview: '' };
+    const video = { ...document, width: 16, height: 9, milliseconds: 9_000 };
+    const files = [
+      { ...document, name: 'Minutes of the annual meeting, with all appendices.pdf', size: 31e6 },
+      { ...video, name: 'Final race.mp4', size: 94e6 },
+    ];
+    for (const file of files)
+      parley.arrive(people.mara, parley.opened.value.id, { type: 'text', text: '', files: [file] });
+  });
+
+const freeSpace = steps(
+  inNetwork({ stored: 472e6 }),
+  chat('Rowing club'),
+  sendLargeFiles,
+  goTo({ at: 'settings', page: 'files' }),
+  see('Final race'),
+);
+
 async function albums(page) {
   await receive(page, photos(4), [], 'This morning on the river');
   await receive(page, photos(2));
@@ -144,6 +166,7 @@ export default [
   ['expiring', '', steps(chat('Ada'), keepFor(365, 30), expiring)],
   ['albums', '', steps(chat('Ada'), albums)],
   ['album trouble', '', steps(chat('Ada'), albumTroubles)],
+  ['free up space', '', freeSpace],
   ['gallery', '', gallery],
   ['gallery files', '', steps(gallery, page => page.getByRole('radio', { name: 'Files' }).check(), see('Crew.ods'))],
   ['shared', '', steps(share('Tide tables https://example.org/tides', ['a.pdf', 'b.pdf']), dialog)],

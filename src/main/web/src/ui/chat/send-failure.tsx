@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Chat, Message, Problem } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
+import { FreeSpaceLink } from '../network/free-space';
 import { describeProblem } from '../shared/descriptions';
 import { t } from '../shared/texts';
 
@@ -31,6 +32,7 @@ export function SendFailure({ chat, message, problem }: Props): JSX.Element {
       <p class="alarm" role="alert">
         <Icon name="alert" inline /> {t(change ? `notSent.${change}` : 'delivery.failed')} {describeProblem(problem)}
       </p>
+      {problem.code === 'quota_exceeded' && <FreeSpaceLink />}{' '}
       {problem.code !== 'file_lost' && (
         <Button look="link" onClick={retry}>
           {t('retry')}

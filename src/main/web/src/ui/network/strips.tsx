@@ -4,6 +4,7 @@ import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
+import { FreeSpaceLink } from './free-space';
 import { describeStorage, isNearlyFull } from './storage';
 
 /** Warns that the user's storage is nearly full, and that messages are kept for a shorter time than before. */
@@ -37,7 +38,7 @@ export function NetworkStrips(): JSX.Element | null {
         </Strip>
       )}
       {isNearlyFull(stored, settings.quota) && (
-        <Strip icon="disk">
+        <Strip icon="disk" actions={<FreeSpaceLink />}>
           {t(stored < settings.quota ? 'network.nearlyFull' : 'network.full', { storage: describeStorage(network) })}
         </Strip>
       )}

@@ -27,6 +27,7 @@ import { Move } from './move';
 import { BackupRow, PageRow, WordsRow } from './page-rows';
 import { Appearance, Keyboard, SettingSwitch } from './preferences';
 import { RecoveryWords } from './recovery-words';
+import { SentFilesPage } from './sent-files';
 import { Storage, StorageRow } from './storage';
 
 const PAGES = {
@@ -36,6 +37,7 @@ const PAGES = {
   move: Move,
   blocked: Blocked,
   storage: Storage,
+  files: SentFilesPage,
   backup: Backup,
   advanced: Advanced,
   help: Help,

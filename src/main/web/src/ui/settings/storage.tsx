@@ -87,6 +87,7 @@ export function Storage(): JSX.Element {
             <Row icon="clock" label={days < Infinity ? t('storage.days', { count: days }) : t('storage.forever')} />
           )}
           {network && <QuotaRow network={network} />}
+          {network && <PageRow page="files" icon="trash" label={t('storage.free')} />}
         </Card>
       )}
       {shown.length > 0 && (

@@ -1,6 +1,7 @@
 /** What the leader tab does about links and the network without the user. Each function returns how to stop it. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import { MINUTE } from '../../base/time';
+import { needsUpload } from '../../store/messages/outgoing';
 import type { Status } from '../../store/status';
 import type { AdminParts } from './admin';
 import type { Place } from './invitations';
@@ -42,6 +43,18 @@ export function watchNetworkName(parts: Parts): () => void {
   const rename = async (name: string): Promise<void> => new (await import('./admin')).AdminActions(parts).rename(name);
   return effect(() => {
     if (due.value) session.background(rename(due.value));
+  });
+}
+
+/** Asks how much of the quota is used whenever the node has answered all uploads and withdrawals of files. */
+export function watchQuota({ session, status, network }: Parts): () => void {
+  const { outgoing, withdrawal } = session.store.tables;
+  const isUploading = (id: string): boolean => needsUpload(outgoing.get(id)!) && !outgoing.get(id)!.problem;
+  const isBusy = computed(() => withdrawal.ids.value.length > 0 || outgoing.ids.value.some(isUploading));
+  let wasBusy = false;
+  return isBusy.subscribe(busy => {
+    if (wasBusy && !busy && status.peek().state === 'live') session.background(network.refreshIfPrivate());
+    wasBusy = busy;
   });
 }
 
