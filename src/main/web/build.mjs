@@ -66,7 +66,7 @@ export function checkTypes(directory) {
 }
 
 /** The licences of the packages that the client contains parts of. */
-function licences({ inputs }) {
+function licences(inputs) {
   const packages = new Set(
     Object.keys(inputs).flatMap(path => path.match(/node_modules\/((?:@[^/]+\/)?[^/]+)/)?.[1] ?? []),
   );
@@ -76,7 +76,7 @@ function licences({ inputs }) {
       const read = file => readFileSync(join(home, 'node_modules', name, file), 'utf8');
       const has = file => existsSync(join(home, 'node_modules', name, file));
       const { version, license } = JSON.parse(read('package.json'));
-      // Some packages leave the text of their licence out.
+      // Some packages leave the text of their licence out, and the MPL asks for a notice that leads to the source code.
       const kept = join(home, 'licences', `${name}.txt`);
       const text = existsSync(kept) ? readFileSync(kept, 'utf8') : read(['LICENSE', 'LICENSE.md'].find(has));
       return `${name} ${version} (${license})\n\n${text.trim()}\n`;
@@ -127,7 +127,15 @@ async function build(directory) {
     format: 'iife',
     outdir: directory,
   });
-  const boxWorkerName = basename(Object.keys(boxWorker.outputs).find(path => !isMap(path)));
+  const { metafile: converter } = await bundle({
+    ...options,
+    entryPoints: ['src/ui/media/convert.ts'],
+    entryNames: '[name]-[hash]',
+    outdir: directory,
+  });
+  const [boxWorkerName, converterName] = [boxWorker, converter].map(({ outputs }) =>
+    basename(Object.keys(outputs).find(path => !isMap(path))),
+  );
   const define = { BOX_WORKER: JSON.stringify(`client/${boxWorkerName}`) };
   const { metafile } = await bundle({
     ...options,
@@ -140,7 +148,7 @@ async function build(directory) {
     outdir: directory,
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    plugins: [bundleLazyModules(join(home, 'src')), emojiList],
+    plugins: [bundleLazyModules(join(home, 'src'), { 'ui/media/convert': converterName }), emojiList],
   });
   const outputs = Object.entries(metafile.outputs)
     .filter(([path]) => !isMap(path))
@@ -150,11 +158,17 @@ async function build(directory) {
       imports: output.imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path)),
     }));
   const built = source => outputs.find(output => output.source === source);
-  writeFileSync(join(directory, 'licences.txt'), licences(metafile));
+  writeFileSync(join(directory, 'licences.txt'), licences({ ...metafile.inputs, ...converter.inputs }));
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
   const icons = drawIcons();
   for (const [name, bytes] of Object.entries(icons)) writeFileSync(join(directory, name), bytes);
-  const names = [...outputs.map(output => output.name), boxWorkerName, ...others, ...Object.keys(icons)].sort();
+  const names = [
+    ...outputs.map(output => output.name),
+    boxWorkerName,
+    converterName,
+    ...others,
+    ...Object.keys(icons),
+  ].sort();
   for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
 
   const main = built('src/main.tsx');
@@ -178,7 +192,7 @@ async function build(directory) {
     entryPoints: ['src/worker.ts'],
     format: 'iife',
     outdir: directory,
-    define: { ...define, FILES: JSON.stringify(hashes) },
+    define: { ...define, FILES: JSON.stringify(hashes), CONVERTER: JSON.stringify(`client/${converterName}`) },
   });
   moveSourceMaps(directory);
   writeFileSync(list, [...names, ''].join('\n'));

@@ -28,12 +28,13 @@ const sourcesIn = directory =>
     return entry.isDirectory() ? sourcesIn(path) : /\.tsx?$/.test(path) ? [path] : [];
   });
 
-export function bundleLazyModules(directory) {
+/** @param apart the names of the scripts that were built by themselves, by their module */
+export function bundleLazyModules(directory, apart) {
   const moduleOf = (source, path) => relative(directory, resolve(dirname(source), path)).replaceAll(sep, '/');
   const imported = sourcesIn(directory).flatMap(source =>
     [...readFileSync(source, 'utf8').matchAll(DYNAMIC)].map(([, path]) => moduleOf(source, path)),
   );
-  const modules = [...new Set(imported)].sort();
+  const modules = [...new Set(imported)].filter(module => !apart[module]).sort();
   const bundleOf = module => BUNDLES.findIndex(([, pattern]) => pattern.test(module));
   const nameOf = module => `part${modules.indexOf(module)}`;
 
@@ -53,6 +54,7 @@ export function bundleLazyModules(directory) {
     name: 'lazy-bundle',
     setup(build) {
       build.onResolve({ filter: /^bundle:/ }, ({ path }) => ({ path: path.split(':')[1], namespace: 'bundle' }));
+      build.onResolve({ filter: /^apart:/ }, ({ path }) => ({ path: `./${path.split(':')[1]}`, external: true }));
       build.onLoad({ filter: /./, namespace: 'bundle' }, ({ path }) => ({
         contents: contentsOf(BUNDLES.findIndex(([name]) => name === path)),
         resolveDir: directory,
@@ -61,6 +63,7 @@ export function bundleLazyModules(directory) {
         const source = readFileSync(path, 'utf8');
         const changed = source.replace(DYNAMIC, (_, target) => {
           const module = moduleOf(path, target);
+          if (apart[module]) return `import('apart:${apart[module]}').catch(bundleNotLoaded)`;
           return `import('bundle:${BUNDLES[bundleOf(module)][0]}').then(all => all.${nameOf(module)}, bundleNotLoaded)`;
         });
         return { contents: changed === source ? source : changed + handlerImport, loader: extname(path).slice(1) };

@@ -206,6 +206,17 @@ describe('a thumbnail', () => {
     assert.deepEqual(await loaded((await photoWith(atCy, 'bare')).full), pattern(100));
   });
 
+  test('of a video is fetched unasked, and the video never is', async () => {
+    const { ben, atAda, atBen } = await talk();
+    const videos = [photo(10, 0), photo(10)].map(file => ({ ...file, milliseconds: 5_000 }));
+    await atAda.send({ text: 'videos', files: videos });
+
+    const { thumbnail } = await photoWith(atBen, 'videos', 1);
+    await until(() => isStored(thumbnail), 'the thumbnail');
+    await idle(ben);
+    assert.equal((await heldBy(ben)).files.length, 1);
+  });
+
   test('is left out if it is empty or too large, and then the photo is fetched in its place', async () => {
     const { atAda, atBen } = await talk();
     await atAda.send({ text: 'album', files: [photo(10, 0), photo(10, 65_536), photo(10, 65_535)] });

@@ -164,7 +164,13 @@ export type Problem =
   /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
   /** `limit` is in bytes. `names` are those of the files, if they are known. */
-  | { readonly code: 'file_too_large'; readonly limit: number; readonly names?: readonly string[] }
+  /** `isVideo`: the page has tried to make a video among them smaller. */
+  | {
+      readonly code: 'file_too_large';
+      readonly limit: number;
+      readonly names?: readonly string[];
+      readonly isVideo?: boolean;
+    }
   | { readonly code: 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
   | { readonly code: 'archive_damaged' | 'archive_no_space' | 'archive_outdated' }
@@ -597,7 +603,7 @@ export interface Attachment {
   readonly milliseconds: number;
   /** At most 32 bytes in base64: a ThumbHash, or the levels of a sound. May be empty. */
   readonly preview: string;
-  /** A small copy of a picture, which stands in for it until the user opens it. */
+  /** A small copy of a picture, or a frame of a video, which stands in for it until the user opens it. */
   readonly thumbnail?: { readonly size: number };
 }
 

@@ -13,6 +13,8 @@ import { errorSender } from './worker-errors';
 
 /** The SHA-256 in base64 of the page and of each of its files, by path below the node's base URL. The build fills it in. */
 declare const FILES: Readonly<Record<string, string>>;
+/** The path of the large script that converts videos. It is cached only when the page first asks for it. */
+declare const CONVERTER: string;
 
 /**
  * The used part of the worker's global scope. It is declared here, because the worker types conflict with the DOM
@@ -136,7 +138,7 @@ async function install(): Promise<void> {
   };
   try {
     await caches.open(CACHE);
-    await Promise.all([...HASHES.keys()].map(add));
+    await Promise.all([...HASHES.keys()].filter(url => url !== PAGE + CONVERTER).map(add));
   } catch (e) {
     if ((await fetch(MANIFEST)).status !== 404) throw e;
   }

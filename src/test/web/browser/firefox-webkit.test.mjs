@@ -1,7 +1,6 @@
 // One person in Firefox and one in WebKit talk through a node. If PARLEY_PICTURES names a directory, it gets
 // screenshots.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -11,7 +10,7 @@ import { program } from '../runner/programs.mjs';
 import { launch } from './browser.mjs';
 import { record, wav } from './test-media.mjs';
 import * as user from './user.mjs';
-import { eventually, firefox, webkit } from './webdriver.mjs';
+import { eventually, firefox, speakers, webkit } from './webdriver.mjs';
 
 const photo = join(directory, 'flag.png');
 writeFileSync(photo, drawIcons()['icon-maskable.png']);
@@ -19,17 +18,11 @@ writeFileSync(photo, drawIcons()['icon-maskable.png']);
 for (const name of ['firefox-esr', 'WebKitWebDriver', 'xvfb-run', 'pulseaudio']) program(name);
 
 const { url: address } = await new Node('local').start();
-// Firefox plays nothing without speakers, so it gets silent ones.
-const socket = join(directory, 'pulse');
-const modules = ['-L', 'module-null-sink', '-L', `module-native-protocol-unix auth-anonymous=1 socket=${socket}`];
-const speakers = spawn('pulseaudio', ['-n', '--exit-idle-time=-1', '--use-pid-file=no', ...modules], {
-  stdio: 'ignore',
-});
-process.env.PULSE_SERVER = `unix:${socket}`;
+const stopSpeakers = speakers(directory);
 const both = [];
 after(async () => {
   await Promise.all(both.map(browser => browser.close()));
-  speakers.kill();
+  stopSpeakers();
 });
 
 const otherThan = browser => both.find(other => other !== browser);
@@ -76,7 +69,7 @@ test('first run', async () => {
   }
   await takePictures('first-run');
   for (const browser of both) {
-    await browser.type('form input', browser.name);
+    await browser.type('form input:not([type=file])', browser.name);
     await browser.click('button', 'Continue');
     await browser.find('button', 'Copy invite link');
     const canAsk = await browser.run(() => 'Notification' in window && Notification.permission !== 'denied');

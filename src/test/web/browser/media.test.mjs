@@ -1,9 +1,9 @@
-// Voice messages and streaming through the service worker, between two people.
+// Voice messages, videos and streaming through the service worker, between two people.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
-import { hasPlayed, record, wav } from './test-media.mjs';
+import { hasPlayed, isPainted, noisyVideo, record, wav } from './test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
 
 const { url: node } = await new Node('local').start();
@@ -72,4 +72,24 @@ test('attack: a navigation and a script get nothing from the URL of a sound', as
   const tab = await ken.context().newPage();
   const [answer] = await Promise.all([tab.waitForEvent('response'), tab.goto(url).catch(() => undefined)]);
   assert.deepEqual([answer.status(), answer.fromServiceWorker()], [404, true]);
+});
+
+test('a video arrives smaller, with a still picture and its sound, and only its sender has fetched the converter', async () => {
+  const hasConverter = page =>
+    page.evaluate(async () => {
+      await navigator.serviceWorker.ready;
+      const cached = await (await caches.open('parley')).keys();
+      const urls = [...cached.map(({ url }) => url), ...performance.getEntries().map(({ name }) => name)];
+      return urls.some(url => url.includes('/convert-'));
+    });
+  assert.equal(await hasConverter(ada), false);
+  await ada.locator('input[type=file]').setInputFiles(await noisyVideo(ada));
+  await write(ada, 'Waves');
+
+  const message = ken.locator('.message', { hasText: 'Waves' });
+  await ken.waitForFunction(isPainted, await message.locator('.still img').elementHandle());
+  await message.getByRole('button', { name: /^Play .waves.mp4/ }).click();
+  await hasPlayed(message);
+  await ken.waitForFunction(() => document.querySelector('video').webkitAudioDecodedByteCount > 0);
+  assert.deepEqual([await hasConverter(ada), await hasConverter(ken)], [true, false]);
 });

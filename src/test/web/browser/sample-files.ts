@@ -110,18 +110,25 @@ export class SampleFiles implements Files {
     private readonly called: Called,
   ) {}
 
-  of(id: MessageId, index = 0): SampleFile {
+  /** A picture is its own thumbnail. That of a video is painted. */
+  of(id: MessageId, index = 0, part?: 'thumbnail'): SampleFile {
     const key = `${id} ${index}`;
     if (!this.known.has(key)) {
       const message = [...this.chats().values()].flatMap(chat => chat.messages).find(one => one.id === id)!;
       this.put(id, index, filesIn(message)[index]!);
     }
-    return this.known.get(key)!;
+    return (part && this.known.get(`${key} ${part}`)) || this.known.get(key)!;
   }
 
   put(id: MessageId, index: number, attachment: Attachment): SampleFile {
     const file = new SampleFile(attachment, (name, ...values) => this.called(name, id, index, ...values));
     this.known.set(`${id} ${index}`, file);
+    if (kindOf(attachment) === 'video') {
+      const still = new SampleFile({ ...attachment, milliseconds: 0 }, name =>
+        this.called(name, id, index, 'thumbnail'),
+      );
+      this.known.set(`${id} ${index} thumbnail`, still);
+    }
     return file;
   }
 

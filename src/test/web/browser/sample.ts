@@ -307,7 +307,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         if (first) await chat.show(first.id);
         return first?.id;
       },
-      file: (which, index) => files.of(which, index),
+      file: (which, index, part) => files.of(which, index, part),
       attachments: async (kind, before) => files.attachments(id, kind, before),
       photos: async () => scenes.get(id)!.messages.filter(one => filesIn(one).some(({ width }) => width > 0)),
       send: async ({ text: words, replyTo, files: chosen = [], ...markup }) => {

@@ -59,6 +59,67 @@ export async function webm(page) {
   return Buffer.from(bytes);
 }
 
+/** Films noise with a tone in the page, until the file is large enough to be made smaller. */
+export async function noisyVideo(page) {
+  const data = await page.evaluate(async () => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 640, height: 360 });
+    const context = canvas.getContext('2d', { alpha: false });
+    // More noise would not fit into a thumbnail.
+    const image = context.createImageData(640, 120);
+    const audio = new AudioContext();
+    const [tone, speaker] = [audio.createOscillator(), audio.createMediaStreamDestination()];
+    tone.connect(speaker);
+    tone.start();
+    await audio.resume();
+    const stream = new MediaStream([...canvas.captureStream().getTracks(), ...speaker.stream.getTracks()]);
+    // In VP8, a canvas is recorded with transparency, and such a video is not converted.
+    const recorder = new MediaRecorder(stream, {
+      mimeType: 'video/x-matroska;codecs=avc1,opus',
+      videoBitsPerSecond: 1e8,
+    });
+    const parts = [];
+    recorder.ondataavailable = ({ data }) => parts.push(data);
+    recorder.start(100);
+    while (new Blob(parts).size < 1_500_000) {
+      for (let at = 0; at < image.data.length; at += 65_536)
+        crypto.getRandomValues(image.data.subarray(at, at + 65_536));
+      context.putImageData(image, 0, 0);
+      await new Promise(resolve => setTimeout(resolve, 50));
+    }
+    recorder.stop();
+    await new Promise(resolve => (recorder.onstop = resolve));
+    await audio.close();
+    const reader = new FileReader();
+    reader.readAsDataURL(new Blob(parts));
+    await new Promise(resolve => (reader.onload = resolve));
+    return reader.result.split(',')[1];
+  });
+  return { name: 'waves.webm', mimeType: 'video/webm', buffer: Buffer.from(data, 'base64') };
+}
+
+/** Runs in the page: whether an image has loaded, and is not transparent. */
+export function isPainted(image) {
+  const context = new OffscreenCanvas(1, 1).getContext('2d');
+  context.drawImage(image, 0, 0, 1, 1);
+  return context.getImageData(0, 0, 1, 1).data[3] === 255;
+}
+
+/** Makes the conversion of a video wait at its end until the page calls `window.goOn`. */
+export const holdEncoder = page =>
+  page.evaluate(() => {
+    const held = new Promise(resolve => (window.goOn = resolve));
+    const { encode, flush } = VideoEncoder.prototype;
+    VideoEncoder.prototype.encode = function (...args) {
+      this.frames = (this.frames ?? 0) + 1;
+      encode.apply(this, args);
+    };
+    VideoEncoder.prototype.flush = async function () {
+      // Before it begins, the library tries an encoder with one frame.
+      if (this.frames > 1) await held;
+      return flush.call(this);
+    };
+  });
+
 /** Waits until the player in an element has played something after this position. */
 export const hasPlayed = async (within, seconds = 0) =>
   within

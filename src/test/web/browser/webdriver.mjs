@@ -104,6 +104,17 @@ export async function firefox() {
   return new Browser('Firefox', ([name], parameters) => send(name, parameters), close);
 }
 
+/** Firefox plays nothing without speakers, so browsers that start after this get silent ones. Returns how to stop. */
+export function speakers(directory) {
+  const socket = join(directory, 'pulse');
+  const modules = ['-L', 'module-null-sink', '-L', `module-native-protocol-unix auth-anonymous=1 socket=${socket}`];
+  const server = spawn('pulseaudio', ['-n', '--exit-idle-time=-1', '--use-pid-file=no', ...modules], {
+    stdio: 'ignore',
+  });
+  process.env.PULSE_SERVER = `unix:${socket}`;
+  return () => server.kill();
+}
+
 /** WebKitGTK has no headless mode, so it gets a virtual screen. */
 export async function webkit() {
   const port = await freePort();

@@ -84,7 +84,7 @@ test('a chosen video is measured, warns of its place, and plays in its bubble', 
     await chat('Ada')(page);
     const video = { name: 'start.webm', mimeType: 'video/webm', buffer: await webm(page) };
     await page.locator('input[type=file]').setInputFiles(video);
-    await page.getByText('They may reveal where').waitFor();
+    await page.getByText('may reveal where').waitFor();
     await button(page, /^Send$/).click();
     const row = page.locator('.own', { has: page.locator('.video') });
     await button(row, /^Play .start.webm/).press('Enter');

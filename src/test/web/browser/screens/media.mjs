@@ -1,4 +1,4 @@
-import { hasPlayed, record, wav } from '../test-media.mjs';
+import { hasPlayed, holdEncoder, noisyVideo, record, wav } from '../test-media.mjs';
 import { receive } from './files.mjs';
 import { chat, press, see, steps } from './steps.mjs';
 
@@ -21,7 +21,7 @@ export async function receiveBytes(page, file, bytes) {
 export const tone = seconds => wav(seconds, 3_000);
 
 async function bubbles(page) {
-  await receive(page, VIDEO);
+  await receive(page, { ...VIDEO, thumbnail: { size: 20_000 } });
   await receive(page, { name: 'Rowing song, second verse.mp3', milliseconds: 184_000 });
   await press(/^Play .Rowing song/)(page);
   await see('can’t be played')(page);
@@ -37,10 +37,19 @@ async function bubbles(page) {
   await page.locator('.own .sound').waitFor();
 }
 
+async function shrinking(page) {
+  await holdEncoder(page);
+  await page.locator('input[type=file]').setInputFiles(await noisyVideo(page));
+  await see('Making it smaller')(page);
+  await press(/^Send$/)(page);
+  await see('Keep Parley open')(page);
+}
+
 const allowMicrophone = page => page.context().grantPermissions(['microphone']);
 
 export default [
   ['bubbles', '', steps(chat('Ada'), bubbles)],
+  ['smaller video', '', steps(chat('Ada'), shrinking)],
   ['recording', '', steps(allowMicrophone, chat('Ada'), record)],
   ['recorded', '', steps(allowMicrophone, chat('Ada'), record, press('Stop recording'), see('Recording stopped'))],
 ];

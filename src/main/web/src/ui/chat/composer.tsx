@@ -6,7 +6,7 @@ import { EditBar, editLastMessage, isEditing, stopEditing, useEditing } from '..
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { EmojiButton } from '../emoji/pick-emoji';
-import { useCancelledCaptions } from '../files/cancel-upload';
+import { returnCaption, useCancelledCaptions } from '../files/cancel-upload';
 import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
 import { useShared } from '../incoming/incoming';
@@ -73,7 +73,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
   const edited = editing.message;
   const { written, write } = writing;
   const { text } = written;
-  const files = useFiles();
+  const files = useFiles(chat.id);
   const answered =
     !edited && replyTarget.value?.chat === chat.id ? currentOf(chat, replyTarget.value.message) : undefined;
   const addFiles: typeof files.add = chosen => (edited ? undefined : files.add(chosen));
@@ -83,7 +83,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
   });
   useCancelledCaptions(chat.id, texts => editing.changeDraft(draft => joined([...texts, draft])));
   const excess = chat.excess(text);
-  const isEmpty = !text.trim() && (edited ? !editing.hasFile : files.files.length === 0 && !files.busy);
+  const isEmpty = !text.trim() && (edited ? !editing.hasFile : files.attached.length === 0);
   const canSend = !isEmpty && excess === 0;
   const enterSends = hasMouse && parley.settings.value.enterSends;
   useEffect(() => {
@@ -97,10 +97,19 @@ function Form({ chat, onSend }: Props): JSX.Element {
     files.putBack(unsent.files);
   });
   const failure = editing.problem ?? problem ?? files.problem;
+  /** Later texts do not wait for a video. If that is removed or refused, the rest of its message comes back. */
+  const sendWithFiles = async (): Promise<void> => {
+    const taken = files.take();
+    if (!taken.isSlow) return add(written, answered?.id, taken.files);
+    const ready = await taken.files;
+    if (ready.length === taken.count) return add(written, answered?.id, taken.files);
+    returnCaption(chat.id, written);
+    files.putBack(ready);
+  };
   const send = (): void => {
     if (!canSend) return;
     if (edited) return editing.save();
-    add(written, answered?.id, files.take());
+    void sendWithFiles();
     write(NOTHING);
     replyTarget.value = null;
     onSend();
@@ -143,7 +152,9 @@ function Form({ chat, onSend }: Props): JSX.Element {
       <MentionList writing={writing} />
       {answered && <ReplyBar message={answered} />}
       {edited && <EditBar chat={chat} message={edited} />}
-      {!edited && files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
+      {!edited && files.attached.length + files.waiting.length > 0 && (
+        <Attachments attached={files.attached} waiting={files.waiting} onRemove={files.remove} />
+      )}
       <DropTarget onDrop={addFiles} />
       {recording.bar}
       <div class="composer-row">

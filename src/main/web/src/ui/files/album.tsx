@@ -7,7 +7,7 @@ import { t } from '../shared/texts';
 import { cancelUpload } from './cancel-upload';
 import { describeFiles } from './describe-files';
 import type { FileProps, Item } from './file-state';
-import { Photo, Preview } from './photo';
+import { Photo, Still } from './photo';
 import { Meter } from './picture';
 
 const Video = lazy(async () => (await import('../media/video')).Video);
@@ -64,13 +64,13 @@ export function Album({ chat, items, sent }: Props): JSX.Element {
   );
 }
 
-/** A photo or a video over its blurred preview. It fills its parent. */
+/** A photo, or a video over its still picture. It fills its parent. */
 export function Tile({ isSmall, ...props }: FileProps & { isSmall: boolean }): JSX.Element {
   return (
     <div class={isSmall ? 'tile small' : 'tile'}>
       {kindOf(props.file) === 'video' ? (
         <>
-          <Preview {...props} />
+          <Still {...props} />
           <Video {...props} isSmall={isSmall} />
         </>
       ) : (

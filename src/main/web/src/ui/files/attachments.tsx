@@ -1,63 +1,114 @@
 import type { JSX } from 'preact';
 import { kindOf } from '../../file-format';
 import type { NewFile } from '../../model';
-import { IconButton } from '../components/button';
+import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
+import { useParley } from '../shared/context';
 import { focusComposer } from '../shared/focus';
 import { t } from '../shared/texts';
+import type { Attached } from './attached';
 import { iconOf } from './describe-files';
 import { describeFile } from './file-state';
-import { Picture } from './picture';
+import { Meter, Picture } from './picture';
 
 interface Props {
-  files: readonly NewFile[];
-  onRemove: (file: NewFile) => void;
+  attached: readonly Attached[];
+  /** Those that are sent as soon as they are prepared. */
+  waiting: readonly Attached[];
+  onRemove: (one: Attached) => void;
 }
 
+/** Also a video that this browser could not measure. */
+const isVideo = (file: NewFile): boolean =>
+  kindOf(file) === 'video' || (kindOf(file) === 'document' && file.blob.type.startsWith('video/'));
+
+const isUnchangedVideo = ({ file, progress, smaller }: Attached): boolean =>
+  !!file.value && isVideo(file.value) && progress.value === undefined && !smaller.value;
+
+/** For a button that goes away when it is pressed. */
+const vanishing = (action: () => void) => ({
+  // A tap must not move the focus: a phone would open or close its keyboard.
+  onMouseDown: (event: Event) => event.preventDefault(),
+  onClick: ({ currentTarget }: Event) => {
+    if (document.activeElement === currentTarget) focusComposer();
+    action();
+  },
+});
+
 /** The files that are attached to the next message. */
-export function Attachments({ files, onRemove }: Props): JSX.Element {
-  const remove = (file: NewFile, button: Element): void => {
-    if (document.activeElement === button) focusComposer();
-    onRemove(file);
-  };
-  // Also a video that this browser could not measure.
-  const hasVideo = files.some(
-    file => kindOf(file) === 'video' || (kindOf(file) === 'document' && file.blob.type.startsWith('video/')),
-  );
+export function Attachments({ attached, waiting, onRemove }: Props): JSX.Element {
+  const all = [...waiting, ...attached];
+  const notes = [
+    waiting.some(({ progress }) => progress.value !== undefined) && t('media.waiting'),
+    all.some(({ smaller }) => smaller.value === null) && t('media.notSmaller'),
+    all.some(isUnchangedVideo) && t('media.place'),
+  ].filter(Boolean);
   return (
     <>
       <ul class="attached" aria-label={t('file.attached')} data-sideways>
-        {files.map(file => (
-          <li key={file} class={kindOf(file) === 'picture' ? 'attached-photo' : 'attached-file'}>
-            {kindOf(file) === 'picture' ? <Picture file={file.blob} label={file.name} /> : <Chip file={file} />}
-            <IconButton
-              icon="close"
-              label={t('file.remove', { name: file.name })}
-              // A tap must not move the focus: a phone would open or close its keyboard.
-              onMouseDown={event => event.preventDefault()}
-              onClick={event => remove(file, event.currentTarget)}
-            />
-          </li>
+        {all.map(one => (
+          <Item key={one} one={one} onRemove={() => onRemove(one)} />
         ))}
       </ul>
-      {hasVideo && (
+      {notes.length > 0 && (
         <small class="attached-note" role="status">
-          {t('media.place')}
+          {notes.join(' ')}
         </small>
       )}
     </>
   );
 }
 
-function Chip({ file }: { file: NewFile }): JSX.Element {
+function Item({ one, onRemove }: { one: Attached; onRemove: () => void }): JSX.Element {
+  const file = one.result;
+  const name = file?.name ?? one.name;
+  const isPhoto = file ? kindOf(file) === 'picture' : one.type.startsWith('image/');
+  const photo = (): JSX.Element =>
+    file ? (
+      <Picture file={file.blob} label={name} />
+    ) : (
+      <span class="photo-note">
+        <Icon name="image" label={t('file.preparing')} />
+      </span>
+    );
+  return (
+    <li class={isPhoto ? 'attached-photo' : 'attached-file'} aria-busy={!file}>
+      {isPhoto ? photo() : <Chip one={one} name={name} />}
+      <IconButton icon="close" label={t('file.remove', { name })} {...vanishing(onRemove)} />
+    </li>
+  );
+}
+
+function Chip({ one, name }: { one: Attached; name: string }): JSX.Element {
+  const largest = useParley().files.largest.value;
+  const [file, progress] = [one.result, one.progress.value];
+  const offersOriginal = (progress !== undefined || !!one.smaller.value) && one.file.value!.blob.size <= largest;
   return (
     <>
       <span class="attached-tile">
-        <Icon name={iconOf([{ ...file, size: file.blob.size }])} />
+        {file?.thumbnail ? (
+          <Picture file={file.thumbnail} label="" />
+        ) : (
+          <Icon name={file ? iconOf([{ ...file, size: file.blob.size }]) : 'file'} />
+        )}
       </span>
       <span>
-        <bdi class="truncated">{file.name}</bdi>
-        <small class="truncated">{describeFile(file.name, file.blob.size)}</small>
+        <bdi class="truncated">{name}</bdi>
+        {progress === undefined ? (
+          <small class="truncated">{file ? describeFile(name, file.blob.size) : t('file.preparing')}</small>
+        ) : (
+          <>
+            <small class="truncated">{t('media.shrinking')}</small>
+            <Meter value={progress} label={t('media.shrinking')} />
+          </>
+        )}
+        {offersOriginal && (
+          <small>
+            <Button look="link" {...vanishing(() => one.keepOriginal())}>
+              {t('media.original')}
+            </Button>
+          </small>
+        )}
       </span>
     </>
   );

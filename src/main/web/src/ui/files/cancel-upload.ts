@@ -8,11 +8,15 @@ import { type Written, writtenOf } from '../text/written';
 /** The captions that wait for the composers of their chats. */
 const captions = signal<readonly { readonly chat: ChatId; readonly written: Written }[]>([]);
 
+export function returnCaption(chat: ChatId, written: Written): void {
+  if (written.text) captions.value = [...captions.peek(), { chat, written }];
+}
+
 export async function cancelUpload(chat: Chat, message: Message): Promise<void> {
   const { content } = message;
   // The user has not typed the text of a forwarded message.
-  if ((await discard(chat, message)) && content.type === 'text' && content.text && !content.forwarded)
-    captions.value = [...captions.peek(), { chat: chat.id, written: writtenOf(content) }];
+  if ((await discard(chat, message)) && content.type === 'text' && !content.forwarded)
+    returnCaption(chat.id, writtenOf(content));
 }
 
 /** Calls `putBack` once with the captions of the uploads that were cancelled in this chat. */

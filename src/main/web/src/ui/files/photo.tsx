@@ -92,8 +92,23 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
   );
 }
 
+/** What stands behind a video's button: its thumbnail, or else its preview. It never loads the video itself. */
+export function Still(props: FileProps): JSX.Element {
+  const { chat, message, index, file } = props;
+  const parley = useParley();
+  const place = useRef<HTMLDivElement>(null);
+  const isVisible = useIsVisible(place);
+  const isWanted = !!file.thumbnail && (message.own || !isRequest(parley, chat.id));
+  const { state } = usePhoto(chat.file(message.id, index, 'thumbnail'), true, isVisible && isWanted);
+  return (
+    <div ref={place} class="still">
+      {state.state === 'here' && pictureOf(state) ? <Picture file={state.file} label="" /> : <Preview {...props} />}
+    </div>
+  );
+}
+
 /** A stranger's preview is a picture too, so it is not shown. */
-export function Preview({ chat, message, file }: FileProps): JSX.Element | null {
+function Preview({ chat, message, file }: FileProps): JSX.Element | null {
   const parley = useParley();
   return message.own || !isRequest(parley, chat.id) ? <Placeholder preview={file.preview} /> : null;
 }

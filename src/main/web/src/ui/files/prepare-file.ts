@@ -1,8 +1,8 @@
 /** Prepares a chosen file for sending. */
-import { MAX_THUMBNAIL_BYTES } from '../../file-format';
 import { type NewFile, Refusal } from '../../model';
 import { gifBlocks, gifStart, pictureIn } from '../../picture';
 import { probe } from '../media/probe';
+import { blobOf, compressed, scaled, THUMBNAIL_BYTES, thumbnailOf } from './canvas';
 import { thumbHashOf } from './thumb-hash';
 import { MAX_AUTOMATIC_BYTES } from './use-photo';
 
@@ -17,12 +17,6 @@ const MAX_SIDE = 1600;
 /** Drawings and screenshots stay lossless (PNG) up to this size. */
 const MAX_EXACT_BYTES = 400 * 1024;
 const QUALITY = 0.85;
-/** A thumbnail covers this size, which is that of a bubble on a screen with twice the pixels. */
-const THUMBNAIL_WIDTH = 584;
-const THUMBNAIL_HEIGHT = 390;
-/** It gets the first quality at which it has at most so many bytes, or else the last. */
-const THUMBNAIL_BYTES = 30_000;
-const THUMBNAIL_QUALITIES = [0.75, 0.6, 0.45, 0.3];
 
 const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.png', 'image/webp': '.webp' };
 
@@ -30,12 +24,10 @@ const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.p
  * Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken.
  * Other files stay as they are, and are not read into memory.
  *
- * @param largest the size limit of the result, in bytes
+ * @param largest the size limit in bytes, above which a GIF becomes a still picture
  */
 export async function prepareFile(file: File, largest: number): Promise<NewFile> {
-  const prepared = (await asPicture(file, largest)) ?? { ...asDocument(file), ...(await probe(file)) };
-  if (prepared.blob.size > largest) throw new Refusal({ code: 'file_too_large', limit: largest, names: [file.name] });
-  return prepared;
+  return (await asPicture(file, largest)) ?? { ...asDocument(file), ...(await probe(file)) };
 }
 
 const asDocument = (file: File): NewFile => ({
@@ -72,59 +64,20 @@ async function read(file: Blob): Promise<Uint8Array> {
 async function draw(file: File): Promise<NewFile | undefined> {
   const bitmap = await createImageBitmap(file).catch(() => undefined);
   if (!bitmap) return undefined;
-  const canvas = scaled(bitmap, MAX_SIDE / Math.max(bitmap.width, bitmap.height));
+  const canvas = scaled(bitmap, bitmap, MAX_SIDE / Math.max(bitmap.width, bitmap.height));
   bitmap.close();
   const blob = await encode(canvas, file.type === 'image/jpeg');
   const name = file.name.replace(/\.[^.]*$/, '') + (ENDINGS[blob.type] ?? '');
   const { width, height } = canvas;
-  const thumbnail = await thumbnailOf(canvas, blob.size);
+  // A thumbnail must save much of the picture's bytes.
+  const thumbnail = blob.size > 2 * THUMBNAIL_BYTES ? await thumbnailOf(canvas, canvas, blob.size / 2) : undefined;
   return { name, blob, thumbnail, width, height, milliseconds: 0, preview: thumbHashOf(canvas, width, height) };
 }
 
-/** A copy that is never larger than the original. */
-function scaled(source: ImageBitmap | HTMLCanvasElement, factor: number): HTMLCanvasElement {
-  const canvas = document.createElement('canvas');
-  canvas.width = Math.max(1, Math.round(source.width * Math.min(1, factor)));
-  canvas.height = Math.max(1, Math.round(source.height * Math.min(1, factor)));
-  const context = canvas.getContext('2d')!;
-  context.imageSmoothingQuality = 'high';
-  context.drawImage(source, 0, 0, canvas.width, canvas.height);
-  return canvas;
-}
-
-const blobOf = (canvas: HTMLCanvasElement, type: string, quality = QUALITY): Promise<Blob> =>
-  new Promise((resolve, reject) =>
-    canvas.toBlob(blob => (blob ? resolve(blob) : reject(new Refusal({ code: 'file_unreadable' }))), type, quality),
-  );
-
 async function encode(canvas: HTMLCanvasElement, isPhoto: boolean): Promise<Blob> {
-  if (isPhoto) return blobOf(canvas, 'image/jpeg');
+  if (isPhoto) return blobOf(canvas, 'image/jpeg', QUALITY);
   const exact = await blobOf(canvas, 'image/png');
   return exact.size <= MAX_EXACT_BYTES ? exact : compressed(canvas, QUALITY);
-}
-
-/** As WebP, or else as JPEG on white. */
-async function compressed(canvas: HTMLCanvasElement, quality: number): Promise<Blob> {
-  const webp = await blobOf(canvas, 'image/webp', quality);
-  // Some browsers write PNG instead.
-  if (webp.type === 'image/webp') return webp;
-  const context = canvas.getContext('2d')!;
-  context.globalCompositeOperation = 'destination-over';
-  context.fillStyle = '#fff';
-  context.fillRect(0, 0, canvas.width, canvas.height);
-  return blobOf(canvas, 'image/jpeg', quality);
-}
-
-/** Undefined if it would save little of the picture's `bytes`. */
-async function thumbnailOf(picture: HTMLCanvasElement, bytes: number): Promise<Blob | undefined> {
-  if (bytes <= 2 * THUMBNAIL_BYTES) return undefined;
-  const canvas = scaled(picture, Math.max(THUMBNAIL_WIDTH / picture.width, THUMBNAIL_HEIGHT / picture.height));
-  let blob!: Blob;
-  for (const quality of THUMBNAIL_QUALITIES) {
-    blob = await compressed(canvas, quality);
-    if (blob.size <= THUMBNAIL_BYTES) break;
-  }
-  return blob.size <= Math.min(MAX_THUMBNAIL_BYTES, bytes / 2) ? blob : undefined;
 }
 
 /** Strips the metadata of a GIF: keeps only its frames, their timing and the loop count. */

@@ -1,69 +1,111 @@
-import { useRef, useState } from 'preact/hooks';
+import { signal } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { MAX_FILES } from '../../file-format';
-import { type NewFile, type Problem, Refusal } from '../../model';
+import { type ChatId, type NewFile, type Problem, Refusal } from '../../model';
+import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
+import { describeProblem } from '../shared/descriptions';
+import { Attached } from './attached';
+
+/** The files of a message that the user has sent. */
+interface Taken {
+  /** Resolves when they are prepared, to those that were neither refused nor removed. */
+  readonly files: Promise<readonly NewFile[]>;
+  readonly count: number;
+  /** Whether a video among them may take minutes. */
+  readonly isSlow: boolean;
+}
 
 interface Files {
-  readonly files: readonly NewFile[];
-  /** Whether some files are still being prepared. */
-  readonly busy: boolean;
+  /** Those of the next message. */
+  readonly attached: readonly Attached[];
+  /** Those that the user has sent before they were prepared. */
+  readonly waiting: readonly Attached[];
   readonly problem: Problem | null;
   add(chosen: Iterable<File> | null | undefined): void;
-  remove(file: NewFile): void;
-  /** Waits until all files are prepared, then removes and returns as many as one message can have. */
-  take(): Promise<readonly NewFile[]>;
+  remove(one: Attached): void;
+  /** Removes and returns as many files as one message can have. */
+  take(): Taken;
   putBack(files: readonly NewFile[]): void;
+}
+
+/** They outlive the composer, since the user may leave the chat meanwhile. */
+const waiting = signal<readonly { readonly chat: ChatId; readonly one: Attached }[]>([]);
+
+/** Returns whether it was waiting. */
+function stopWaiting(one: Attached): boolean {
+  const before = waiting.peek();
+  waiting.value = before.filter(other => other.one !== one);
+  return waiting.peek().length < before.length;
 }
 
 /** One problem names all files that are too large. */
 const merged = (earlier: Problem | null, next: Problem): Problem =>
   earlier?.code === 'file_too_large' && next.code === 'file_too_large'
-    ? { ...next, names: [...(earlier.names ?? []), ...(next.names ?? [])] }
+    ? { ...next, names: [...(earlier.names ?? []), ...(next.names ?? [])], isVideo: earlier.isVideo || next.isVideo }
     : next;
 
 /** The files attached to the next message: chosen, pasted or dropped. */
-export function useFiles(): Files {
+export function useFiles(chat: ChatId): Files {
   const { largest } = useParley().files;
-  const [files, setFiles] = useState<readonly NewFile[]>([]);
-  const [preparing, setPreparing] = useState(0);
+  const [attached, setAttached] = useState<readonly Attached[]>([]);
   const [problem, setProblem] = useState<Problem | null>(null);
-  const now = useRef({ files, ready: Promise.resolve() }).current;
-  const set = (next: readonly NewFile[]): void => setFiles((now.files = next));
-  const fail = (error: unknown): void =>
-    setProblem(earlier => merged(earlier, error instanceof Refusal ? error.problem : { code: 'offline' }));
+  const now = useRef({ attached, lastRead: Promise.resolve<unknown>(undefined), isGone: false }).current;
+  const set = (next: readonly Attached[]): void => setAttached((now.attached = next));
+  /** Returns whether it was there. */
+  const remove = (one: Attached): boolean => {
+    const wasAttached = now.attached.includes(one);
+    one.keepOriginal();
+    set(now.attached.filter(other => other !== one));
+    return stopWaiting(one) || wasAttached;
+  };
+  const fail = (error: unknown): void => {
+    const next: Problem = error instanceof Refusal ? error.problem : { code: 'offline' };
+    if (now.isGone) showToast(describeProblem(next));
+    else setProblem(earlier => merged(earlier, next));
+  };
+  useEffect(
+    () => () => {
+      now.isGone = true;
+      now.attached.forEach(remove);
+    },
+    [],
+  );
 
-  const add = (chosen: Iterable<File> | null | undefined): void => {
-    const news = [...(chosen ?? [])];
-    if (news.length === 0) return;
-    const prepareAll = async (): Promise<void> => {
-      const { prepareFile } = await import('./prepare-file');
-      for (const file of news) {
-        if (now.files.length >= MAX_FILES) throw new Refusal({ code: 'too_many_files', limit: MAX_FILES });
-        // A file that is refused does not stop the others.
-        await prepareFile(file, largest.peek()).then(prepared => set([...now.files, prepared]), fail);
-      }
-    };
-    setPreparing(count => count + 1);
-    setProblem(null);
-    now.ready = now.ready
-      .then(prepareAll)
-      .catch(fail)
-      .finally(() => setPreparing(count => count - 1));
+  /** Files are read one after the other, since a photo takes much memory. */
+  const attach = (file: File): Attached => {
+    const one = new Attached(file.name, file.type);
+    const read = now.lastRead.then(async () => (await import('./prepare-file')).prepareFile(file, largest.peek()));
+    now.lastRead = read.catch(() => undefined);
+    // A file that is refused does not stop the others.
+    one.ready = read.then(result => one.prepare(result, largest.peek())).catch(error => remove(one) && fail(error));
+    return one;
   };
   return {
-    files,
-    busy: preparing > 0,
+    attached,
+    waiting: waiting.value.flatMap(other => (other.chat === chat ? other.one : [])),
     problem,
-    add,
-    remove: file => set(now.files.filter(other => other !== file)),
-    take: async () => {
+    add: chosen => {
+      const news = [...(chosen ?? [])];
+      if (news.length === 0) return;
+      const room = Math.max(0, MAX_FILES - now.attached.length);
+      setProblem(null);
+      set([...now.attached, ...news.slice(0, room).map(attach)]);
+      if (news.length > room)
+        void now.lastRead.then(() => fail(new Refusal({ code: 'too_many_files', limit: MAX_FILES })));
+    },
+    remove,
+    take: () => {
       // Before the wait, so that the user still sees what is refused during it.
       setProblem(null);
-      await now.ready;
-      const taken = now.files.slice(0, MAX_FILES);
-      set(now.files.slice(MAX_FILES));
-      return taken;
+      const taken = now.attached.slice(0, MAX_FILES);
+      set(now.attached.slice(MAX_FILES));
+      waiting.value = [...waiting.peek(), ...taken.map(one => ({ chat, one }))];
+      const files = Promise.all(taken.map(one => one.ready)).then(() =>
+        taken.filter(stopWaiting).map(one => one.result!),
+      );
+      return { files, count: taken.length, isSlow: taken.some(one => one.isSlow) };
     },
-    putBack: taken => set([...taken, ...now.files]),
+    putBack: files => set([...files.map(file => Attached.of(file)), ...now.attached]),
   };
 }

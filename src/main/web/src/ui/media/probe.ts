@@ -1,6 +1,7 @@
 /** Measures a sound or video that the user has chosen, so that readers can draw it before they have any of it. */
 import { formatOf } from '../../file-format';
 import type { NewFile } from '../../model';
+import { thumbnailOf } from '../files/canvas';
 import { thumbHashOf } from '../files/thumb-hash';
 
 const HEAD_BYTES = 64;
@@ -9,8 +10,10 @@ const MAX_SIDE = 0xffff;
 const MAX_MS = 0xffff_ffff;
 /** Beyond the end of any file. */
 const FAR_SECONDS = 1e7;
+const FRAME_TRIES = 30;
+const FRAME_WAIT_MS = 100;
 
-type Facts = Pick<NewFile, 'width' | 'height' | 'milliseconds' | 'preview'>;
+type Facts = Pick<NewFile, 'width' | 'height' | 'milliseconds' | 'preview' | 'thumbnail'>;
 
 /** Undefined if the file is not playable, or not in this browser. */
 export async function probe(file: File): Promise<Facts | undefined> {
@@ -41,17 +44,38 @@ async function measure(video: HTMLVideoElement, declaredType: string): Promise<F
 
   if (!(await happens('loadedmetadata'))) return undefined;
   const { videoWidth: width, videoHeight: height } = video;
+  const isVideo = width > 0 && height > 0 && !declaredType.startsWith('audio/');
+  // The first frame is often black. But a seek in a recording without a duration may end without a frame.
+  const reachFrame = async (): Promise<boolean> =>
+    Number.isFinite(video.duration)
+      ? seek(Math.min(1, video.duration / 2))
+      : video.readyState >= video.HAVE_CURRENT_DATA || happens('loadeddata');
+  const still = isVideo && (await reachFrame()) ? await stillOf(video) : undefined;
   // A recording may not state its duration. The browser learns it at the end.
   if (!Number.isFinite(video.duration)) await seek(FAR_SECONDS);
   const seconds = Number.isFinite(video.duration) ? video.duration : 0;
   const milliseconds = Math.max(1, Math.min(MAX_MS, Math.round(1000 * seconds)));
-  if (width === 0 || height === 0 || declaredType.startsWith('audio/')) {
+  if (!isVideo) {
     // Of a video whose codec it lacks, a browser plays only the sound. A sound in WebM or Ogg is declared as video.
     const lacksCodec = /^video\/(?!webm|ogg)/.test(declaredType);
     return lacksCodec ? undefined : { width: 0, height: 0, milliseconds, preview: '' };
   }
   if (Math.max(width, height) > MAX_SIDE) return undefined;
-  // The first frame is often black.
-  const hasFrame = await seek(Math.min(1, seconds / 2));
-  return { width, height, milliseconds, preview: hasFrame ? thumbHashOf(video, width, height) : '' };
+  return { width, height, milliseconds, preview: '', ...still };
+}
+
+/** A browser may report a frame before it can draw it. Undefined if it stays blank. */
+async function stillOf(video: HTMLVideoElement): Promise<Pick<Facts, 'preview' | 'thumbnail'> | undefined> {
+  const { videoWidth: width, videoHeight: height } = video;
+  for (let tries = 0; isBlank(video); tries++) {
+    if (tries === FRAME_TRIES) return undefined;
+    await new Promise(resolve => setTimeout(resolve, FRAME_WAIT_MS));
+  }
+  return { preview: thumbHashOf(video, width, height), thumbnail: await thumbnailOf(video, { width, height }) };
+}
+
+function isBlank(video: HTMLVideoElement): boolean {
+  const context = Object.assign(document.createElement('canvas'), { width: 1, height: 1 }).getContext('2d')!;
+  context.drawImage(video, 0, 0, 1, 1);
+  return context.getImageData(0, 0, 1, 1).data[3] === 0;
 }

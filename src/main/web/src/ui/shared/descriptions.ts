@@ -128,7 +128,8 @@ export function describeProblem(problem: Problem): string {
       if (!count) return t('problem.file_too_large', { size });
       const named = problem.names.slice(0, NAMED).join(', ');
       const all = count > NAMED ? t('revert.more', { names: named, count: count - NAMED }) : named;
-      return t('problem.file_too_large.named', { names: all, count, size });
+      const text = t('problem.file_too_large.named', { names: all, count, size });
+      return problem.isVideo ? `${text} ${t('media.notSmaller')}` : text;
     }
     case 'too_many_files':
       return t('problem.too_many_files', { limit: problem.limit });

@@ -1,6 +1,6 @@
 /**
- * Fetches the pictures and voice messages of accepted chats before they expire; of a picture with a thumbnail only
- * that. Only the leader tab does it.
+ * Fetches the pictures and voice messages of accepted chats before they expire; of a picture or a video with a
+ * thumbnail only that. Only the leader tab does it.
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';

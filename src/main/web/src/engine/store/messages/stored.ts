@@ -40,8 +40,11 @@ function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: 
 /** The stable id of a message on this device, which does not change when it is sent. */
 export const idOf = ({ id, local }: Message): string => local ?? id;
 
+/** Of a file with a thumbnail, only that is fetched. */
 export const isFetchedUnasked = (file: FileItem): boolean =>
-  !file.isOld && file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
+  kindOf(file) === 'video'
+    ? file.thumbnail !== undefined
+    : !file.isOld && file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
 
 export const postedOf = (message: Message): Posted => ({
   ...message,
