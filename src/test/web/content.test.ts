@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64, hex, unhex } from 'engine/base/bytes';
-import { decodeContent, encodeContent, MAX_TEXT, targetsOf, type Text, TEXT, TIMER } from 'engine/protocol/content';
+import {
+  decodeContent,
+  encodeContent,
+  MAX_TEXT,
+  targetsOf,
+  type Text,
+  TEXT,
+  TIMER,
+  VOTE,
+} from 'engine/protocol/content';
 import { isOneEmoji } from 'engine/protocol/conversation/emoji';
 import { NO_REACTIONS } from 'engine/protocol/conversation/reactions';
 import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
@@ -41,6 +50,8 @@ for (const example of vectors('content').messages) {
       example.mentions,
     );
     assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
+    assert.deepEqual(items.poll, example.poll);
+    assert.deepEqual(content.type === VOTE ? content.options : undefined, example.options);
     const written = encodeContent(content);
     assert.equal(written.text, text);
     if (example.written) assert.equal(hex(written.control), example.control);

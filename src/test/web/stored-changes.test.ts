@@ -6,8 +6,9 @@ import { test, type TestContext } from 'node:test';
 import { base64, unhex } from 'engine/base/bytes';
 import { Eraser } from 'engine/features/eraser';
 import { HeldFiles } from 'engine/features/files/held-files';
-import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT } from 'engine/protocol/content';
+import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT, VOTE } from 'engine/protocol/content';
 import { LAST, orderOf } from 'engine/protocol/cursors';
+import { pollText } from 'engine/protocol/poll';
 import { hlcAt, messageIdOf } from 'engine/protocol/records';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
@@ -17,6 +18,7 @@ import { textIn, viewOf } from 'engine/store/messages/stored';
 import type { StoredBlock } from 'engine/store/schema';
 import { entriesOf, type Entry } from 'engine/store/search/blocks';
 import { filterOf } from 'engine/store/search/filter';
+import { RowCipher } from 'engine/store/row-cipher';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { Tabs } from 'engine/store/tabs';
 import { upgradeRows } from 'engine/store/upgrade';
@@ -147,6 +149,39 @@ test('10 000 reactions to one message take the room of one, and harm no other me
     (await views()).map(({ reactions }) => reactions.counts),
     [[{ emoji: '🎉', count: 1, own: false }], []],
   );
+});
+
+test('all of 1 000 votes count, and a page of them rewrites its poll once', async context => {
+  const { messages, store, rows } = await device(context, { isGroup: true });
+  const members = Array.from({ length: 1_000 }, (_, i) => `0x${(i + 1).toString(16).padStart(40, '0')}`);
+  await store.tables.group.change(CHAT, old => {
+    const adds = members.map(target => ({ ...old!.ops[1]!, op_id: target.slice(2).padStart(64, '0'), target }));
+    return { ...old!, ops: [...old!.ops, ...adds] };
+  });
+  const poll = { question: 'Day?', options: ['Sat', 'Sun'], several: false };
+  const text = message(BEN, { type: TEXT, text: pollText(poll), poll });
+  const votes = members.map((one, i) => message(one, { type: VOTE, target: text.id, options: [i % 2] }));
+  const [put, opened] = [
+    context.mock.method(IDBObjectStore.prototype, 'put'),
+    context.mock.method(RowCipher.prototype, 'open'),
+  ];
+
+  // History comes in pages, the newest first.
+  await messages.add(CHAT, votes.slice(500));
+  await messages.add(CHAT, [text]);
+  await messages.add(CHAT, votes.slice(0, 500));
+
+  assert.ok(
+    put.mock.callCount() <= 8 && opened.mock.callCount() <= 16,
+    `${put.mock.callCount()} writes, ${opened.mock.callCount()} reads`,
+  );
+  const blocked = context.mock.fn(() => false);
+  const view = viewOf((await rows())[0]!, { ...messages.facts(CHAT), blocked }, env.now());
+  assert.deepEqual(
+    view.votes?.byOption.map(({ length }) => length),
+    [500, 500],
+  );
+  assert.equal(blocked.mock.callCount(), 1_000);
 });
 
 test('deletes with hundreds of targets erase those that are here and those that come later', async context => {

@@ -16,6 +16,7 @@ import {
   type Text,
   TEXT,
   TIMER,
+  VOTE,
 } from 'engine/protocol/content';
 import { actionsOn } from 'engine/protocol/conversation/actions';
 import type { ChatFacts } from 'engine/protocol/conversation/chat-facts';
@@ -43,11 +44,14 @@ function contentOf(message: any): Content {
   const { type, text, timer, markdown, forwarded, previous } = message;
   const mentions = message.mentions?.map(([start, end, name]: any) => ({ start, end, user: users[name] }));
   if (type === REACTION) return { type, target: idOf(message.target), emoji: text };
+  if (type === VOTE) return { type, target: idOf(message.target), options: message.options };
   if (type === EDIT) return { type, target: idOf(message.target), text, markdown, mentions };
   if (type === DELETE) return { type, targets: message.targets.map(idOf) };
   if (type === TIMER) return { type, seconds: timer };
   return {
     ...{ type, text, timer, markdown, mentions, forwarded },
+    // Only its item is written. The rest is read from the text.
+    poll: message.poll && { question: '', options: [], several: message.poll === 'several' },
     replyTo: message.reply_to && idOf(message.reply_to),
     files: message.file && decodeFiles(unhex(file.file)),
     previous: previous && { id: idOf(previous[0]), ts: previous[1] },
@@ -107,6 +111,7 @@ function describe({ message, view, missingBefore }: Row): object {
     missing: numberOf(missingBefore?.id),
     mentions_reader: view.mentionsUser,
     reactions: view.reactions.counts.map(({ emoji, count, own }) => [emoji, count, own]),
+    votes: view.votes?.byOption.map(voters => voters.map(nameOf)),
     text: text?.text,
     reply_to: numberOf(text?.replyTo),
     file: !!text?.files,

@@ -546,6 +546,11 @@ export interface Chat {
   react(message: MessageId, emoji: string): Promise<void>;
   /** Who has reacted to a message, and how. */
   reactors(message: MessageId): Promise<readonly { person: Person; emoji: string }[]>;
+  /** Sets the user's vote in a poll: the indexes of the chosen options. None takes it back. */
+  vote(message: MessageId, options: readonly number[]): Promise<void>;
+  voters(message: MessageId): Promise<Voters | undefined>;
+  /** An event as an iCalendar file; undefined if the message is gone. */
+  calendarFile(message: MessageId): Promise<Blob | undefined>;
   edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
   /** Deletes messages for everybody: the user's own, or as an admin those of others. */
   delete(messages: readonly MessageId[]): Promise<void>;
@@ -581,7 +586,37 @@ export interface Draft {
   /** At most 32. */
   readonly files?: readonly NewFile[];
   readonly replyTo?: MessageId;
+  /** It takes the place of the text. */
+  readonly poll?: Poll;
 }
+
+export interface Poll {
+  /** Like each option, it is one line of 1 to 600 bytes. */
+  readonly question: string;
+  /** 2 to 12. Those of an event stand for yes, maybe and no, whatever their words are. */
+  readonly options: readonly string[];
+  /** Whether a vote may choose more than one. */
+  readonly several: boolean;
+  readonly event?: PollEvent;
+}
+
+export interface PollEvent {
+  readonly start: Time;
+  /** 0 if it has no end. */
+  readonly minutes: number;
+}
+
+export interface VoteCounts {
+  /** For each option. */
+  readonly counts: readonly number[];
+  /** The indexes of the options that the user has chosen. */
+  readonly own: readonly number[];
+  /** How many people have voted. */
+  readonly people: number;
+}
+
+/** For each option of a poll, who has chosen it. It changes while their names are fetched. */
+export type Voters = ReadonlySignal<readonly (readonly Person[])[]>;
 
 /** In UTF-16 indexes of the draft's text; `@all` has no address. */
 export interface DraftMention {
@@ -695,13 +730,15 @@ export interface Message {
   readonly edited?: Time;
   /** At most 20, the most used first. */
   readonly reactions?: readonly Reaction[];
+  /** Set for a poll. */
+  readonly votes?: VoteCounts;
   /** When it is erased from this device. */
   readonly disappears?: Time;
 }
 
 /** `delete` is that of an admin; the user's own messages show their failed changes in `delivery`. */
 export interface RefusedChange {
-  readonly change: 'reaction' | 'timer' | 'delete';
+  readonly change: 'reaction' | 'vote' | 'timer' | 'delete';
   readonly problem: Problem;
 }
 
@@ -731,6 +768,8 @@ export type Content =
       readonly markdown?: true;
       readonly mentions?: readonly Mention[];
       readonly forwarded?: true;
+      /** The text has its question and its options too. */
+      readonly poll?: Poll;
     }
   /** The author has deleted the message, or `admin` has. */
   | { readonly type: 'deleted'; readonly admin?: Person }

@@ -1,4 +1,4 @@
-/** The sample's reactions, edits, deletes, forwarding and timers. */
+/** The sample's reactions, votes, edits, deletes, forwarding and timers. */
 import { signal } from '@preact/signals';
 import {
   type Chat,
@@ -10,7 +10,7 @@ import {
   type RefusedChange,
   type Role,
 } from 'model';
-import { mara, message, type Scene } from './people';
+import { mara, message, person, type Scene } from './people';
 
 interface Parts {
   called(name: string, ...values: unknown[]): void;
@@ -23,7 +23,18 @@ interface Parts {
 
 type Changes = Pick<
   Chat,
-  'can' | 'react' | 'reactors' | 'edit' | 'delete' | 'forward' | 'setTimer' | 'refused' | 'dismissRefused'
+  | 'can'
+  | 'react'
+  | 'reactors'
+  | 'vote'
+  | 'voters'
+  | 'calendarFile'
+  | 'edit'
+  | 'delete'
+  | 'forward'
+  | 'setTimer'
+  | 'refused'
+  | 'dismissRefused'
 >;
 
 function withOwnReaction(reactions: readonly Reaction[], chosen: string): Reaction[] {
@@ -47,7 +58,12 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
     dismissRefused: () => void (refused.value = undefined),
     can: ({ own, content }) => {
       const isText = content.type === 'text';
-      return { react: isText, edit: isText && own, delete: isText && (own || role() === 'admin'), forward: isText };
+      return {
+        react: isText,
+        edit: isText && own && !content.poll,
+        delete: isText && (own || role() === 'admin'),
+        forward: isText,
+      };
     },
     react: async (id, emoji) => {
       call('react', emoji);
@@ -62,6 +78,29 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
         [...(own ? [mara] : []), ...others.splice(0, own ? count - 1 : count)].map(person => ({ person, emoji })),
       );
     },
+    vote: async (id, own) => {
+      call('vote', own);
+      replace(id, old => {
+        const before = old.votes!;
+        const counts = before.counts.map(
+          (count, i) => count + Number(own.includes(i)) - Number(before.own.includes(i)),
+        );
+        const people = before.people + Math.sign(own.length) - Math.sign(before.own.length);
+        return { ...old, votes: { counts, own, people } };
+      });
+    },
+    voters: async id => {
+      const others = scene().members.flatMap(({ person }) => (person === mara ? [] : person));
+      let next = 0;
+      const other = (): Person => others[next++] ?? person(`0x${String(next).padStart(40, '0')}`, `Rower ${next}`);
+      const { counts, own } = find(id).votes!;
+      return signal(
+        counts.map((length, option) =>
+          Array.from({ length }, (_, i) => (i === 0 && own.includes(option) ? mara : other())),
+        ),
+      );
+    },
+    calendarFile: async () => new Blob(),
     edit: async (id, to) => {
       call('edit', JSON.stringify(to));
       replace(id, old => ({

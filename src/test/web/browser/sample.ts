@@ -310,7 +310,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       file: (which, index, part) => files.of(which, index, part),
       attachments: async (kind, before) => files.attachments(id, kind, before),
       photos: async () => scenes.get(id)!.messages.filter(one => filesIn(one).some(({ width }) => width > 0)),
-      send: async ({ text: words, replyTo, files: chosen = [], ...markup }) => {
+      send: async ({ text: words, replyTo, files: chosen = [], poll, ...markup }) => {
+        if (poll) {
+          called('poll', JSON.stringify(poll));
+          const votes = { counts: poll.options.map(() => 0), own: [], people: 0 };
+          const next = message(mara, Date.now(), { type: 'text', text: poll.question, poll }, { votes });
+          append(id, next, 0);
+          return next.id;
+        }
         if (chosen.some(({ name }) => name === 'refused.txt'))
           throw new Refusal({ code: 'refused', detail: 'no room' });
         const attached = chosen.map(({ blob, ...file }) => ({ ...file, size: blob.size }));

@@ -89,6 +89,15 @@ export const ACTIONS: Table<Step> = {
   reply: [12, onText((device, replyTo) => deeds.write(device, replyTo.room, { replyTo }))],
   edit: [14, onText(deeds.edit, true)],
   reaction: [14, onText((device, text, dice) => deeds.react(device, text, dice.oneIn(3)))],
+  poll: [6, inChat((device, room) => deeds.write(device, room, { isPoll: true }))],
+  vote: [
+    20,
+    inChat(async (device, room, dice) => {
+      const polls = [...device.world.record.texts.values()].filter(text => text.isPoll && text.room === room);
+      const poll = dice.pick(polls.slice(-2));
+      if (poll) await deeds.vote(device, poll, dice.oneIn(3));
+    }),
+  ],
   delete: [8, onText(deeds.erase, true)],
   "admin's delete": [10, onText(deeds.erase, false)],
   timer: [

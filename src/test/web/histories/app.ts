@@ -1,11 +1,16 @@
 /** A program that runs on a device: a tab with the page, or the Java client. Deeds, faults and views use only this. */
-import type { Address, ChatId, Conversation, Message, MessageId, Problem } from 'model';
+import type { Address, ChatId, Conversation, Message, MessageId, Poll, Problem } from 'model';
 import type { Device } from './device';
 
 const never = () => new Promise<never>(() => undefined);
 
 /** A message as both programs show it. */
-export type Shown = Omit<Message, 'author' | 'encrypted'> & { readonly author: { readonly address: Address } };
+export interface Shown extends Omit<Message, 'author' | 'encrypted' | 'votes'> {
+  readonly author: { readonly address: Address };
+  readonly votes?: { readonly own: readonly number[] };
+  /** For each option of a poll. Only a `WholeChat` has them. */
+  readonly voters?: readonly (readonly Address[])[] | undefined;
+}
 
 /** The name of the text that a message shows. */
 export const nameIn = ({ content }: Pick<Message, 'content'>): string | undefined =>
@@ -27,6 +32,8 @@ export interface OpenChat {
   offers(action: 'reply' | 'edit' | 'react' | 'delete', id: MessageId): boolean;
   /** @param file the content of a file to attach */
   send(text: string, replyTo: MessageId | undefined, file: string | undefined): Promise<unknown>;
+  sendPoll(poll: Poll): Promise<unknown>;
+  vote(id: MessageId, options: readonly number[]): Promise<unknown>;
   edit(id: MessageId, text: string): Promise<unknown>;
   react(id: MessageId, emoji: string): Promise<unknown>;
   delete(id: MessageId): Promise<unknown>;

@@ -1,4 +1,5 @@
 /** What people do with their devices. Each deed goes into the record and the story. */
+import { optionsIn, pollText } from 'engine/protocol/poll';
 import type { Address } from 'model';
 import type { Node } from '../nodes.mjs';
 import { type App, nameIn, type OpenChat, type Shown } from './app';
@@ -16,6 +17,10 @@ export const emojiOf = ({ record }: World, person: Person): string[] =>
 
 export const reactionIn = (world: World, { reactions = [] }: Shown, person: Person): string =>
   reactions.find(({ emoji }) => emojiOf(world, person).includes(emoji))?.emoji ?? '';
+
+/** The indexes of the options that a person has chosen, with commas. */
+export const voteIn = ({ voters = [] }: Shown, { address }: Person): string =>
+  voters.flatMap((people, option) => (people.includes(address) ? option : [])).join();
 
 /** Tells a deed, and does it. It counts as not done if the program refuses it, or is killed first. */
 async function attempt(deed: Deed, what: string, about: About, work: (app: App) => Promise<unknown>) {
@@ -58,24 +63,31 @@ export async function enter(device: Device, room: Room): Promise<OpenChat | unde
 const messageIn = (chat: OpenChat | undefined, text: Text | undefined): Shown | undefined =>
   text && chat?.messages.find(message => nameIn(message) === text.name);
 
-export async function write(device: Device, room: Room, more: { replyTo?: Text; hasFile?: boolean } = {}) {
+export async function write(
+  device: Device,
+  room: Room,
+  more: { replyTo?: Text; hasFile?: boolean; isPoll?: boolean } = {},
+) {
   const chat = await enter(device, room);
   if (!chat) return undefined;
   const { texts } = device.world.record;
   const name = `t${texts.size + 1}`;
   const original = messageIn(chat, more.replyTo);
   const quoted = original && chat.offers('reply', original.id) ? original : undefined;
+  const poll = more.isPoll && { question: `${name} poll`, options: [...'abcdef'], several: true };
   const text: Text = {
     ...deedIn(device, room, chat),
-    ...{ room, name, edits: [], reactions: [], deletes: [], stamps: new Set() },
+    ...{ room, name, edits: [], reactions: [], votes: [], deletes: [], stamps: new Set() },
+    words: poll ? pollText(poll) : name,
+    isPoll: Boolean(poll),
     replyTo: quoted && more.replyTo,
     file: more.hasFile ? `the file of ${name}` : undefined,
     hadTimer: chat.hasTimer,
   };
   texts.set(name, text);
-  const how = `${text.file ? ' with a file' : ''}${quoted ? ` in reply to ${more.replyTo!.name}` : ''}`;
+  const how = `${poll ? ' as a poll' : ''}${text.file ? ' with a file' : ''}${quoted ? ` in reply to ${more.replyTo!.name}` : ''}`;
   await attempt(text, `writes ${name} in ${room.name}${how}`, { room, text }, () =>
-    chat.send(name, quoted?.id, text.file),
+    poll ? chat.sendPoll(poll) : chat.send(name, quoted?.id, text.file),
   );
   return text;
 }
@@ -110,6 +122,21 @@ export async function react(device: Device, text: Text, takesBack = false): Prom
   text.reactions.push(update);
   await attempt(update, `sets the reaction to ${text.name} from "${replaces}" to "${update.value}"`, about, () =>
     chat.react(message.id, update.value),
+  );
+}
+
+/** Votes for options that nobody has chosen together in this poll, or takes the vote back. */
+export async function vote(device: Device, poll: Text, takesBack = false): Promise<void> {
+  const found = await offered(device, poll, 'react');
+  const fresh = optionsIn(poll.votes.length + 1);
+  if (!found || fresh.includes(6)) return;
+  const { chat, message, about } = found;
+  const replaces = message.votes!.own.join();
+  const options = takesBack && replaces ? [] : fresh;
+  const update = { ...deedIn(device, poll.room, chat), value: options.join(), replaces };
+  poll.votes.push(update);
+  await attempt(update, `sets the vote in ${poll.name} from "${replaces}" to "${update.value}"`, about, () =>
+    chat.vote(message.id, options),
   );
 }
 

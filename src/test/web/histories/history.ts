@@ -58,5 +58,6 @@ export const runHistory = (seed: number, rounds: number) =>
     const verdict = await judgeAfterRestart(world);
     const texts = [...world.record.texts.values()];
     const changes = texts.flatMap(({ edits, reactions, deletes }) => [...edits, ...reactions, ...deletes]);
-    return { ...verdict, texts: texts.length, changes: changes.length, losses: world.record.losses.length };
+    const votes = texts.flatMap(text => text.votes).length;
+    return { ...verdict, texts: texts.length, changes: changes.length, votes, losses: world.record.losses.length };
   });

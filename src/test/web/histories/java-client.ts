@@ -125,6 +125,8 @@ export class JavaClient extends App {
       ...loaded,
       offers: (action, id) => loaded.messages.find(one => one.id === id)!.offers[action]!,
       send: (text, replyTo, file) => this.ask('send', { chat, text, replyTo, file }),
+      sendPoll: ({ question, options, several }) => this.ask('sendPoll', { chat, text: question, options, several }),
+      vote: (id, options) => this.ask('vote', { chat, id, options }),
       edit: (id, text) => this.ask('edit', { chat, id, text }),
       react: (id, emoji) => this.ask('react', { chat, id, emoji }),
       delete: id => this.ask('delete', { chat, id }),

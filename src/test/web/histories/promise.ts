@@ -91,7 +91,7 @@ export class Promised {
     return this.isLostForGood(text) ? 'the nodes have lost it, and its author is out' : notCounted;
   }
 
-  /** The same for an edit, a reaction or a delete of a text. */
+  /** The same for an edit, a reaction, a vote or a delete of a text. */
   excuseOfChange(change: Deed, text: Text, reader: Person): Excuse | undefined {
     if (!change.done) return 'it was never shown as sent';
     if (this.isLostForGood(change)) return 'the nodes have lost it, and its author is out';

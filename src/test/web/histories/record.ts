@@ -40,7 +40,7 @@ export interface Change extends Deed {
   readonly isIn: boolean;
 }
 
-/** A new value of something that has one value at a time: the words of a text, a person's reaction, a title. */
+/** A new value of something that has one value at a time: the words of a text, a person's reaction or vote, a title. */
 export interface Update extends Deed {
   readonly value: string;
   /** The value that the device showed then. */
@@ -49,14 +49,17 @@ export interface Update extends Deed {
 
 export interface Text extends Deed {
   readonly room: Room;
-  /** Its words, which no other text has. Its edits begin with them. */
+  /** Its first word, which no other text has. Its edits begin with it too. */
   readonly name: string;
+  readonly words: string;
+  readonly isPoll: boolean;
   readonly replyTo: Text | undefined;
   readonly file: string | undefined;
   /** Whether the device showed a timer for the chat. */
   readonly hadTimer: boolean;
   readonly edits: Update[];
   readonly reactions: Update[];
+  readonly votes: Update[];
   readonly deletes: Deed[];
   /** The times that devices show for it. A text that was sent twice has two. */
   readonly stamps: Set<Time>;

@@ -1,9 +1,9 @@
 /** A tab with the page's engine. */
 import type { Environment } from 'engine/base/environment';
-import type { Address, ChatId, Conversation, Message, MessageId, Parley } from 'model';
+import type { Address, ChatId, Conversation, MessageId, Parley } from 'model';
 import { random } from '../environment';
 import { until } from '../wait.mjs';
-import { App, type OpenChat, type WholeChat } from './app';
+import { App, type OpenChat, type Shown, type WholeChat } from './app';
 import { engineWith } from './engine';
 
 const MAX_PAGES = 200;
@@ -103,6 +103,8 @@ export class Tab extends App {
           replyTo,
           files: file ? [{ ...about, blob: new Blob([file]), thumbnail: new Blob([file]) }] : undefined,
         }),
+      sendPoll: poll => chat.send({ text: '', poll }),
+      vote: (id, options) => chat.vote(id, options),
       edit: (id, text) => chat.edit(id, { text }),
       react: (id, emoji) => chat.react(id, emoji),
       delete: id => chat.delete([id]),
@@ -117,7 +119,7 @@ export class Tab extends App {
     const chat = parley.opened.value!;
     await this.finish(chat.showNewest());
     const files: Record<MessageId, string> = {};
-    let messages: Message[] = [];
+    let messages: Shown[] = [];
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const isLast = chat.earlier.value === 'end';
       // Files and quotes are loaded only while their messages are in the window.
@@ -138,8 +140,13 @@ export class Tab extends App {
         // A thumbnail has the bytes of its file.
         files[id] = [...new Set(texts)].join(', with the thumbnail ');
       }
-      const window = new Set(chat.messages.value.map(({ id }) => id));
-      messages = [...chat.messages.value, ...messages.filter(({ id }) => !window.has(id))];
+      const shown: Shown[] = [];
+      for (const message of chat.messages.value) {
+        const voters = message.votes && (await this.finish(chat.voters(message.id)));
+        shown.push({ ...message, voters: voters?.value.map(people => people.map(({ address }) => address)) });
+      }
+      const window = new Set(shown.map(({ id }) => id));
+      messages = [...shown, ...messages.filter(({ id }) => !window.has(id))];
       if (isLast) break;
       await this.finish(chat.showEarlier());
     }

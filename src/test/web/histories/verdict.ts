@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import { nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
-import { reactionIn } from './deeds';
+import { reactionIn, voteIn } from './deeds';
 import type { Device } from './device';
 import { type Excuse, isSent, possibleValues, Promised } from './promise';
 import type { Deed, Person, Room, Text } from './record';
@@ -151,13 +151,18 @@ class RoomVerdict {
     const mustCount = (change: Deed) => !promised.excuseOfChange(change, text, person);
     const { text: words, replyTo: quote } = message.content;
     if (text.deletes.some(mustCount)) differs('was deleted, but is shown');
-    if (!possibleValues(text.name, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
+    if (!possibleValues(text.words, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
     for (const other of world.record.people) {
       const emoji = reactionIn(world, message, other);
       const reactions = text.reactions.filter(({ device }) => device.person === other);
       if (!possibleValues('', reactions, mustCount).includes(emoji))
         differs(`has the reaction "${emoji}" of ${other.name}`);
+      const vote = voteIn(message, other);
+      const isMember = !this.room.admin || view.members.includes(other.address);
+      const votes = text.votes.filter(({ device }) => isMember && device.person === other);
+      if (!possibleValues('', votes, mustCount).includes(vote)) differs(`has the vote "${vote}" of ${other.name}`);
     }
+    if (text.isPoll !== Boolean(message.voters?.length)) differs(text.isPoll ? 'is no poll' : 'is a poll');
     const isQuoted = text.replyTo && view.texts.get(text.replyTo.name)?.some(isSent);
     if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quote!.text.split(' ')[0] !== text.replyTo!.name))
       differs(`quotes ${JSON.stringify(quote)}`);
@@ -185,17 +190,18 @@ class RoomVerdict {
     // The first attempt of a text that was sent twice gives it its place, but nobody can hand that back.
     const hasOnePlace =
       text.stamps.size === 1 || !this.world.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
-    const faceOf = ({ content, time, reactions = [] }: Shown) =>
+    const faceOf = ({ content, time, reactions = [], voters = [] }: Shown) =>
       [
         content.type === 'text' && content.text,
         hasOnePlace ? `at ${time}` : '',
         ...reactions.map(({ emoji, count }) => emoji + count).sort(),
+        ...voters.map(people => `[${[...people].sort()}]`),
       ].join(' ');
     const faces = views.flatMap(view => {
       const [message] = view.texts.get(text.name) ?? [];
       const { person } = view.device;
       if (message ? message.delivery?.state === 'failed' : promised.excuse(text, person) || !text.deletes[0]) return [];
-      const excuse = [...text.edits, ...text.reactions, ...text.deletes]
+      const excuse = [...text.edits, ...text.reactions, ...text.votes, ...text.deletes]
         .map(change => promised.excuseOfChange(change, text, person))
         .concat(text.stamps.size > 1 ? promised.excuse(text, person) : undefined)
         .find(one => one && one !== 'it was never shown as sent' && one !== 'its author was no member');
@@ -236,7 +242,9 @@ class RoomVerdict {
       !this.room.changes.some(one => one.person === device.person && one.time > text.time - MINUTE);
     const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
     const lastText = last && record.texts.get(nameIn(last) ?? '');
-    const [shown, previewed] = [last, row.last].map(one => one?.content.type === 'text' && one.content.text);
+    const [shown, previewed] = [last, row.last].map(
+      one => one?.content.type === 'text' && one.content.text.replaceAll('\n', ' '),
+    );
     const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
     if (shown !== previewed && (previewed || mustBePreviewed) && !(lastText && this.promised.hasDisappeared(lastText)))
       this.find(

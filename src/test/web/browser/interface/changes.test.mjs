@@ -13,16 +13,21 @@ const focused = (page, name) => page.locator(`[aria-label="${name}"]:focus`).wai
 const composerHas = (page, text) =>
   page.waitForFunction(text => document.getElementById('composer').value === text, text);
 
-test('a finger reacts from the sheet, takes the reaction back in the bubble, and sees who has reacted', () =>
+test('a finger reacts from the sheet, and a tap on a reaction shows who has reacted before it changes anything', () =>
   visit('', { phone: true }, async page => {
     await chat('Rowing club')(page);
     const message = row(page, 'in the office');
     await longPress(message.locator('.text'));
     await button(page.getByRole('dialog'), '👍').tap();
+    const sheet = page.getByRole('dialog', { name: 'Reactions' });
     await button(message, '👍 1', { pressed: true }).tap();
+    await sheet.getByRole('button', { name: /^Remove my .👍/u }).tap();
     await button(message, '🙏 1', { pressed: false }).tap();
+    await sheet.getByText('Jonas Weber').waitFor();
+    assert.deepEqual(await callsOf(page, 'react'), ['react 👍', 'react ']);
+    await sheet.getByRole('button', { name: /^React with .🙏/u }).tap();
     await longPress(button(message, '🙏 2', { pressed: true }));
-    await page.getByRole('dialog', { name: 'Reactions' }).getByText('Jonas Weber').waitFor();
+    await sheet.getByText('Jonas Weber').waitFor();
     assert.deepEqual(await callsOf(page, 'react'), ['react 👍', 'react ', 'react 🙏']);
   }));
 

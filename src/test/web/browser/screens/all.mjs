@@ -13,6 +13,7 @@ import lost from './lost.mjs';
 import media from './media.mjs';
 import notifications from './notifications.mjs';
 import operator from './operator.mjs';
+import polls from './polls.mjs';
 import profile from './profile.mjs';
 import settings from './settings.mjs';
 import text from './text.mjs';
@@ -37,6 +38,7 @@ const AREAS = {
   media,
   lost,
   failure,
+  polls,
 };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */

@@ -37,6 +37,7 @@ import io.vertx.rxjava3.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -113,6 +114,11 @@ public final class ChatClient {
   /** Reacts to a message; an empty emoji takes the reaction back. */
   public Single<Sent> react(Recipient chat, Hash id, String emoji) {
     return single(() -> delegate.react(chat, id, emoji));
+  }
+
+  /** Votes in a poll; no option takes the vote back. */
+  public Single<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
+    return single(() -> delegate.vote(chat, id, options));
   }
 
   /** Replaces the text of one of the user's messages. */

@@ -1,6 +1,6 @@
 /** The kinds of message: their numbers, what they say, and one table of how a device treats each. */
-import type { MessageId, Time } from '../../model';
-import { concat, hex, uint, unbase64, unhex } from '../base/bytes';
+import type { MessageId, Poll, Time } from '../../model';
+import { concat, hex, Reader, uint, unbase64, unhex } from '../base/bytes';
 import { isOneEmoji } from './conversation/emoji';
 import { encodeFileItem, encodeThumbnailItem, type FileItem } from './files/item';
 import {
@@ -20,6 +20,7 @@ import {
   NOTHING,
   type Previous,
 } from './items';
+import { decodePoll, encodePoll, maskOf, optionsIn } from './poll';
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;
@@ -42,6 +43,7 @@ export const TIMER = 14;
 export const SHARED = 16;
 export const GRANT = 17;
 export const KEY_REQUEST = 18;
+export const VOTE = 19;
 
 /** What the id of a message derives from, beside its author. */
 export interface Attempt {
@@ -61,6 +63,8 @@ export interface Text extends Markup {
   readonly previous?: Previous | undefined;
   /** The first attempt to send this text, if it had to be signed again. */
   readonly repeats?: Attempt | undefined;
+  /** What its lines say, if it is a poll. Then it has no files and no markup. */
+  readonly poll?: Poll | undefined;
 }
 
 export interface Reaction {
@@ -68,6 +72,13 @@ export interface Reaction {
   readonly target: MessageId;
   /** Empty to take the reaction back. */
   readonly emoji: string;
+}
+
+export interface Vote {
+  readonly type: typeof VOTE;
+  readonly target: MessageId;
+  /** The indexes of the chosen options, ascending. None takes the vote back. */
+  readonly options: readonly number[];
 }
 
 export interface Edit extends Markup {
@@ -88,7 +99,7 @@ export interface Timer {
 }
 
 /** What the rules of a conversation read. For a new member, the compiler names each table that lacks its row. */
-export type Content = Text | Reaction | Edit | Delete | Timer;
+export type Content = Text | Reaction | Vote | Edit | Delete | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
 type RawType =
@@ -107,12 +118,13 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
   if (!text && files.length === 0) return undefined;
   const [replyTo, timer] = [decodeReplyTo(control), decodeTimer(control)];
   const [previous, first] = [decodeDated(control, Item.previous), decodeDated(control, Item.repeats)];
+  const poll = files.length === 0 && decodePoll(text, control);
   return {
     type: TEXT,
     text,
     ...(replyTo && { replyTo }),
     ...(files.length > 0 && { files }),
-    ...decodeMarkup(text, control),
+    ...(poll ? { poll } : decodeMarkup(text, control)),
     ...(findItem(control, Item.forwarded, 0) && { forwarded: true }),
     ...(timer && { timer }),
     ...(previous && { previous }),
@@ -121,7 +133,7 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
 }
 
 function encodeText(content: Text): Encoded {
-  const { text, replyTo, files = [], timer, forwarded, repeats, previous } = content;
+  const { text, replyTo, files = [], timer, forwarded, repeats, previous, poll } = content;
   return [
     text,
     encodeReplyTo(replyTo),
@@ -134,6 +146,7 @@ function encodeText(content: Text): Encoded {
     forwarded ? encodeItem(Item.forwarded, NOTHING) : NOTHING,
     repeats ? encodeItem(Item.repeats, concat(unhex(repeats.digest), uint(repeats.ts, 8))) : NOTHING,
     previous ? encodeItem(Item.previous, concat(unhex(previous.id), uint(previous.ts, 8))) : NOTHING,
+    poll ? encodePoll(poll) : NOTHING,
   ];
 }
 
@@ -194,6 +207,16 @@ const KINDS = {
       return target && (!emoji || isOneEmoji(emoji)) ? { type: REACTION, target, emoji } : undefined;
     },
     encode: ({ emoji, target }) => [emoji, encodeReplyTo(target)],
+  },
+  [VOTE]: {
+    stored: 'target',
+    shown: 'no',
+    isResponse: true,
+    decode(_, control) {
+      const [target, mask] = [decodeReplyTo(control), findItem(control, Item.vote, 2)];
+      return target && mask ? { type: VOTE, target, options: optionsIn(new Reader(mask).uint(2)) } : undefined;
+    },
+    encode: ({ target, options }) => ['', encodeReplyTo(target), encodeItem(Item.vote, uint(maskOf(options), 2))],
   },
   [EDIT]: {
     stored: 'target',

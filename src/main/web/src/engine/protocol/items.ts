@@ -20,6 +20,9 @@ export const Item = {
   forwarded: 8,
   repeats: 9,
   previous: 10,
+  poll: 11,
+  event: 12,
+  vote: 13,
 } as const;
 
 /** The address of `@all`. */

@@ -8,6 +8,7 @@ import type {
   MessageId,
   OwnPasskey,
   Period,
+  Poll,
   Problem,
   RefusedChange,
   Settings,
@@ -528,6 +529,9 @@ export interface Outgoing {
   /** The messages that it changes. Like `replyTo`, it can name a message that is in the outbox. */
   readonly targets?: readonly MessageId[] | undefined;
   readonly markup?: Markup | undefined;
+  readonly poll?: Poll | undefined;
+  /** What a vote chooses. */
+  readonly options?: readonly number[] | undefined;
   readonly forwarded?: boolean | undefined;
   /** In seconds: the timer of a text, or what a message of the type `TIMER` sets. */
   readonly timer?: number | undefined;

@@ -23,12 +23,14 @@ import { computedList } from '../base/signals';
 import { DAY } from '../base/time';
 import type { MessageActions, Target } from '../features/actions/messages';
 import type { Files } from '../features/files/files';
+import type { PollActions } from '../features/polls/actions';
 import type { Typing } from '../features/typing';
 import { DELETE, MAX_TEXT, TEXT } from '../protocol/content';
 import { actionsOn } from '../protocol/conversation/actions';
 import { NO_REACTIONS } from '../protocol/conversation/reactions';
 import { orderAfter, orderOf } from '../protocol/cursors';
 import { attachmentOf } from '../protocol/files/item';
+import { pollText } from '../protocol/poll';
 import { compareHlc, laterHlc, timeOf } from '../protocol/records';
 import type { WireReading } from '../protocol/wire';
 import { backInList, isHeld, isShown, isUnread, isVisible, unreadAfter, unreadOf } from '../store/chat-state';
@@ -443,10 +445,11 @@ export class ChatView implements Chat {
     return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
   }
 
-  async send({ text, replyTo, files, ...markup }: Draft): Promise<MessageId> {
+  async send({ text, replyTo, files, poll, ...markup }: Draft): Promise<MessageId> {
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
     const outgoing = newOutgoing(this.parts.session.env, this.id, {
-      text,
+      text: poll ? pollText(poll) : text,
+      poll,
       markup: markupOf(markup),
       replyTo: replied ? replied.id : replyTo,
       timer: this.conversation.peek().timer,
@@ -463,7 +466,8 @@ export class ChatView implements Chat {
     const { peer, role } = this.conversation.value;
     const isText = content.type === 'text' || content.type === 'closed';
     const posted = { id, author: author.address, ts: 0, hlc: '0', type: isText ? TEXT : -1, encrypted };
-    const readable = content.type === 'text' ? ({ type: TEXT, text: content.text } as const) : undefined;
+    const readable =
+      content.type === 'text' ? ({ type: TEXT, text: content.text, poll: content.poll } as const) : undefined;
     const view = { state: 'shown', content: readable, reactions: NO_REACTIONS, mentionsUser: false } as const;
     const actions = actionsOn(posted, view, this.parts.messages.facts(this.id));
     // The ops on this device may not say yet that the user was removed. A failed message is retried or discarded.
@@ -495,6 +499,23 @@ export class ChatView implements Chat {
 
   async reactors(id: MessageId): ReturnType<Chat['reactors']> {
     return (await this.withTargets([id], (actions, [target]) => actions.reactors(target))) ?? [];
+  }
+
+  private async withPoll<T>(id: MessageId, act: (poll: PollActions) => T): Promise<Awaited<T> | undefined> {
+    const { PollActions } = await import('../features/polls/actions');
+    return this.withTargets([id], (actions, [target]) => act(new PollActions(actions, target)));
+  }
+
+  vote(id: MessageId, options: readonly number[]): Promise<void> {
+    return this.withPoll(id, poll => poll.vote(options));
+  }
+
+  voters(id: MessageId): ReturnType<Chat['voters']> {
+    return this.withPoll(id, poll => poll.voters());
+  }
+
+  calendarFile(id: MessageId): ReturnType<Chat['calendarFile']> {
+    return this.withPoll(id, poll => poll.calendarFile());
   }
 
   async edit(id: MessageId, to: Draft): Promise<void> {

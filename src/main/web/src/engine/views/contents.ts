@@ -106,12 +106,15 @@ export class Contents {
     fields: Fields,
     view: MessageView,
     quoteOf?: QuoteOf,
-  ): Pick<Message, 'content' | 'edited' | 'reactions' | 'disappears'> {
-    const { editedAt, reactions, disappearsAt } = view;
+  ): Pick<Message, 'content' | 'edited' | 'reactions' | 'votes' | 'disappears'> {
+    const { editedAt, reactions, votes, disappearsAt } = view;
     return {
       content: contentOf(fields, view, this.reader, quoteOf),
       ...(editedAt !== undefined && { edited: isUnsigned(editedAt) ? this.session.env.now() : editedAt }),
       ...(reactions.counts.length > 0 && { reactions: reactions.counts }),
+      ...(votes && {
+        votes: { counts: votes.byOption.map(users => users.length), own: votes.own, people: votes.people },
+      }),
       ...(disappearsAt !== undefined && !isUnsigned(disappearsAt) && { disappears: disappearsAt }),
     };
   }
@@ -181,7 +184,7 @@ export function contentOf(
 }
 
 function textOf(
-  { text, replyTo, files, markdown, mentions, forwarded }: Text,
+  { text, replyTo, files, markdown, mentions, forwarded, poll }: Text,
   reader: Reader,
   quoteOf?: QuoteOf,
 ): Content {
@@ -196,5 +199,6 @@ function textOf(
     ...(markdown && { markdown: true }),
     ...(named?.length && { mentions: named }),
     ...(forwarded && { forwarded: true }),
+    ...(poll && { poll }),
   };
 }

@@ -148,6 +148,14 @@ class ContinuedChat extends ChatView {
     return this.isAbove(id) ? this.before.reactors(id) : super.reactors(id);
   }
 
+  override voters(id: MessageId): ReturnType<Chat['voters']> {
+    return this.isAbove(id) ? this.before.voters(id) : super.voters(id);
+  }
+
+  override calendarFile(id: MessageId): ReturnType<Chat['calendarFile']> {
+    return this.isAbove(id) ? this.before.calendarFile(id) : super.calendarFile(id);
+  }
+
   override forward(id: MessageId, to: readonly ChatId[]): Promise<void> {
     return this.isAbove(id) ? this.before.forward(id, to) : super.forward(id, to);
   }

@@ -13,6 +13,7 @@ import { describeProblem, someNames } from '../shared/descriptions';
 import { problemOf, reportUnexpected } from '../shared/errors';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
+import { hasMouse } from '../shared/viewport';
 
 const Reactors = lazy(async () => (await import('./reactors')).Reactors);
 
@@ -26,8 +27,13 @@ function react(chat: Chat, { id }: Message, emoji: string): void {
   chat.react(id, emoji).catch(error => showToast(`${t('notSent.reaction')} ${describeProblem(problemOf(error))}`));
 }
 
-export function showReactors(chat: Chat, message: Message): void {
-  present(close => <Reactors chat={chat} message={message} onClose={close} />);
+/** @param tapped the sheet offers to join this reaction, or to take it back */
+export function showReactors(chat: Chat, message: Message, tapped?: Reaction): void {
+  const action = tapped && {
+    label: t(tapped.own ? 'reaction.takeBack' : 'reaction.join', { emoji: tapped.emoji }),
+    run: () => react(chat, message, tapped.own ? '' : tapped.emoji),
+  };
+  present(close => <Reactors chat={chat} message={message} action={action} onClose={close} />);
 }
 
 /** The row of emoji above a message's menu. The user's own reaction is always in it, to take it back. */
@@ -68,8 +74,11 @@ interface Props {
 
 export function Reactions({ context, message, isTabbable, children }: Props): JSX.Element {
   const { chat } = context;
-  const toggle = ({ currentTarget }: TargetedMouseEvent<HTMLElement>, { emoji, own, count }: Reaction): void => {
+  const toggle = ({ currentTarget }: TargetedMouseEvent<HTMLElement>, reaction: Reaction): void => {
+    const { emoji, own, count } = reaction;
     if (!canReact(context, message)) return showReactors(chat, message);
+    // A mouse shows the names in a tooltip. A finger has only the tap for that.
+    if (!hasMouse) return showReactors(chat, message, reaction);
     // The button is about to disappear.
     if (own && count === 1) currentTarget.closest('li')!.focus({ preventScroll: true });
     react(chat, message, own ? '' : emoji);
@@ -93,6 +102,7 @@ export function Reactions({ context, message, isTabbable, children }: Props): JS
           class="reaction"
           tabIndex={isTabbable ? 0 : -1}
           aria-pressed={reaction.own}
+          aria-haspopup={hasMouse ? undefined : 'dialog'}
           onClick={event => toggle(event, reaction)}
           onPointerEnter={event => addTooltip(event, reaction)}
         >

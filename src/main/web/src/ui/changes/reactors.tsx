@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Chat, Message } from '../../model';
+import { Button } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
@@ -11,21 +12,29 @@ import { useLoad } from '../shared/use-load';
 import { usePaging } from '../shared/use-paging';
 import { currentOf } from './current';
 
-/** Who has reacted to a message, and how. */
-export function Reactors({
-  chat,
-  message,
-  onClose,
-}: {
+interface Props {
   chat: Chat;
   message: Message;
+  action: { readonly label: string; run(): void } | undefined;
   onClose: () => void;
-}): JSX.Element {
+}
+
+/** Who has reacted to a message, and how. */
+export function Reactors({ chat, message, action, onClose }: Props): JSX.Element {
   const me = useParley().me.value?.address;
   const { value, problem } = useLoad(() => chat.reactors(message.id), [currentOf(chat, message)?.reactions]);
   const [shown, end] = usePaging(value ?? []);
+  const act = (): void => {
+    onClose();
+    action!.run();
+  };
   return (
     <Sheet title={t('reaction.list')} text={value?.length === 0 && t('reaction.none')} onClose={onClose}>
+      {action && (
+        <Button look="soft" onClick={act}>
+          {action.label}
+        </Button>
+      )}
       {shown.length > 0 && (
         <Card>
           {shown.map(({ person, emoji }) => (

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Chat, Message, Person } from '../../model';
+import type { Chat, Message, Person, Poll } from '../../model';
 import { currentOf } from '../changes/current';
 import { EditBar, editLastMessage, isEditing, stopEditing, useEditing } from '../changes/editing';
 import { Button, IconButton } from '../components/button';
@@ -22,6 +22,7 @@ import { hasMouse } from '../shared/viewport';
 import { MentionList, MentionMarks } from '../text/mention-list';
 import { useWriting } from '../text/use-writing';
 import { joined, NOTHING } from '../text/written';
+import { AttachButton } from './attach-button';
 import { QuoteOf } from './quote';
 import { whyReadOnly } from './read-only';
 import { replyTarget } from './reply-target';
@@ -119,6 +120,11 @@ function Form({ chat, onSend }: Props): JSX.Element {
     replyTarget.value = null;
     onSend();
   });
+  const sendPoll = async (poll: Poll): Promise<void> => {
+    await chat.send({ text: '', poll, ...(answered && { replyTo: answered.id }) });
+    replyTarget.value = null;
+    onSend();
+  };
   const press = (event: KeyboardEvent): void => {
     if (writing.handleKey(event)) return;
     const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
@@ -158,19 +164,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
       <DropTarget onDrop={addFiles} />
       {recording.bar}
       <div class="composer-row">
-        <label class="icon-button attach" title={t('file.attach')}>
-          <input
-            type="file"
-            multiple
-            disabled={edited !== undefined}
-            aria-label={t('file.attach')}
-            onChange={({ currentTarget }) => {
-              files.add(currentTarget.files);
-              currentTarget.value = '';
-            }}
-          />
-          <Icon name="attach" />
-        </label>
+        <AttachButton disabled={edited !== undefined} onFiles={files.add} onPoll={sendPoll} />
         <div class="growing-field" data-text={text.slice(0, COPIED_LENGTH)}>
           <textarea
             id="composer"

@@ -9,6 +9,7 @@ import { Icon } from '../components/icon';
 import { describeFiles, isVisual } from '../files/describe-files';
 import { MessageFiles } from '../files/message-files';
 import { describeDeleted } from '../shared/descriptions';
+import { lazy } from '../shared/lazy';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
@@ -20,6 +21,8 @@ import { Quote } from './quote';
 import { jumpToQuoted } from './quote-jump';
 import { canReact, canReply } from './read-only';
 import { SendFailure } from './send-failure';
+
+const PollOptions = lazy(async () => (await import('../polls/poll')).PollOptions);
 
 /** Only such texts are clipped, since clipping makes a row more expensive to paint. */
 const STACKED_MARKS = /\p{M}[\p{M}\p{Cf}]/u;
@@ -39,7 +42,7 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
   const { id, own, author, content, delivery } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
   const written = content.type === 'text' ? content : undefined;
-  const { text = '', files, replyTo, forwarded } = written ?? {};
+  const { text = '', files, replyTo, forwarded, poll } = written ?? {};
   const hasReactions = !!message.reactions?.length;
   const hasMarks = message.edited !== undefined || message.disappears !== undefined;
   const isIndented = inGroup && !own;
@@ -90,6 +93,14 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
             </span>
             {meta}
           </p>
+        ) : poll ? (
+          <>
+            <p class="words clipped" dir="auto">
+              <b class="text">{messageText({ text: poll.question }, searched)}</b>
+            </p>
+            <PollOptions context={context} message={message} poll={poll} isTabbable={hasTools} />
+            {!hasReactions && <p class="words">{meta}</p>}
+          </>
         ) : written && text ? (
           <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
             <span class={!files && isOneEmoji(text.trim()) ? 'text lone-emoji' : 'text'}>

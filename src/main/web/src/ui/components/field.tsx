@@ -23,7 +23,7 @@ interface Props extends Attributes {
 }
 
 interface FieldProps extends Props {
-  type?: 'text' | 'password' | 'date';
+  type?: 'text' | 'password' | 'date' | 'datetime-local';
   /** For codes, links and secrets. Turns off spell checking and translation, which may send the text to a server. */
   verbatim?: boolean;
   /** More than one line. */

@@ -51,6 +51,8 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("edit", () -> new EditCommand(this));
     subcommand("delete", () -> new DeleteCommand(this));
     subcommand("forward", () -> new ForwardCommand(this));
+    subcommand("poll", () -> new PollCommand(this));
+    subcommand("vote", () -> new VoteCommand(this));
     subcommand("timer", () -> new TimerCommand(this));
     subcommand("inbox", () -> new InboxCommand(this));
     subcommand("mark", () -> new MarkCommand(this));

@@ -12,7 +12,10 @@ import dev.parley.client.chat.Quote;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
+import dev.parley.client.content.Poll;
+import dev.parley.client.conversation.Votes;
 import dev.parley.client.network.GroupListing;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonArray;
@@ -55,6 +58,9 @@ final class ChatJson {
     return switch (content.type()) {
       case TEXT -> putChanges(putText(json, (Content.Text) content, message.quote()), message);
       case REACTION -> putTargets(json, content).put("emoji", content.text());
+      case VOTE ->
+          putTargets(json, content)
+              .put("options", array(((Content.Vote) content).options(), index -> index + 1));
       case EDIT -> putMarkup(putTargets(json, content), ((Content.Edit) content).markup());
       case DELETE -> putTargets(json, content);
       case TIMER -> json.put("seconds", ((Content.Timer) content).duration().toSeconds());
@@ -99,8 +105,28 @@ final class ChatJson {
               message.reactions().counts(),
               one -> JsonObject.of("emoji", one.emoji(), "count", one.count(), "own", one.own())));
     }
+    if (message.poll() != null) {
+      json.put("poll", poll(message.poll(), message.votes()));
+    }
     putFlag(json, "mentions_you", message.mentionsUser());
     return putFlag(json, "missing_before", message.missingBefore());
+  }
+
+  private static JsonObject poll(Poll poll, Votes votes) {
+    JsonArray options = new JsonArray();
+    for (int i = 0; i < poll.answers().size(); i++) {
+      JsonArray voters = array(votes.byOption().get(i), Address::toString);
+      options.add(
+          JsonObject.of(
+              "text", poll.answers().get(i), "voters", voters, "own", votes.own().contains(i)));
+    }
+    JsonObject json =
+        JsonObject.of("question", poll.question(), "several", poll.several(), "options", options);
+    Poll.Event event = poll.event();
+    return event == null
+        ? json
+        : json.put("start_ts", event.start().toEpochMilli())
+            .put("minutes", event.length().toMinutes());
   }
 
   private static JsonObject putTargets(JsonObject json, Content change) {

@@ -19,6 +19,7 @@ import dev.parley.client.Sent;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.content.Markup;
+import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -258,6 +259,17 @@ public final class ChatClient {
    */
   public Future<Sent> react(Recipient chat, Hash id, String emoji) {
     return change(chat, () -> new Content.Reaction(id, emoji));
+  }
+
+  /**
+   * Votes in a poll, which {@link Outgoing#of(Poll)} has sent. It replaces the user's earlier vote.
+   *
+   * @param options the indexes of the chosen options, from 0; none takes the vote back
+   * @return fails with {@link Malformed} if the {@link #message} is not found, is no poll, or does
+   *     not allow these options
+   */
+  public Future<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
+    return change(chat, () -> new Content.Vote(id, options));
   }
 
   private Future<Sent> change(Recipient chat, Supplier<Content> change) {

@@ -24,9 +24,9 @@ public sealed interface ChatEvent {
   record KeysArrived(@Nullable String cursor, Recipient chat) implements ChatEvent {}
 
   /**
-   * A reaction, an edit, a delete, or the new timer of a dialog: see {@code change.content()}. It
-   * counts, or its target is unknown here and it may count. Changes can arrive in any order; {@link
-   * ChatClient#message} tells their result.
+   * A reaction, a vote, an edit, a delete, or the new timer of a dialog: see {@code
+   * change.content()}. It counts, or its target is unknown here and it may count. Changes can
+   * arrive in any order; {@link ChatClient#message} tells their result.
    */
   record Changed(@Nullable String cursor, ChatMessage change) implements ChatEvent {}
 

@@ -1,16 +1,19 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Mention;
+import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Reactions;
+import dev.parley.client.conversation.Votes;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileDownload;
@@ -148,7 +151,9 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return content().refersTo() == null ? null : notes.quote;
   }
 
-  /** The users whose names are shown with it: its author, and whom it quotes, mentions or names. */
+  /**
+   * The users whose names are shown with it: its author, its voters, and whom it quotes or names.
+   */
   public List<Address> users() {
     List<Address> users = new ArrayList<>(List.of(author()));
     Quote quote = quote();
@@ -164,6 +169,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
         .filter(one -> !one.isAll())
         .map(Mention::user)
         .forEach(users::add);
+    votes().byOption().forEach(users::addAll);
     return List.copyOf(users);
   }
 
@@ -209,6 +215,16 @@ public final class ChatMessage implements Comparable<ChatMessage> {
 
   public Reactions reactions() {
     return view.reactions();
+  }
+
+  /** Null unless it is a poll or an event. */
+  public @Nullable Poll poll() {
+    return content() instanceof Content.Text text ? text.poll() : null;
+  }
+
+  /** Who has chosen each option of its {@link #poll}. */
+  public Votes votes() {
+    return view.votes();
   }
 
   /** Its author or an admin, if one has deleted it; its text is empty then. Otherwise null. */
@@ -320,6 +336,18 @@ public final class ChatMessage implements Comparable<ChatMessage> {
 
   Posted posted() {
     return posted;
+  }
+
+  /** Throws {@link Malformed} if readers would not count a vote on this message. */
+  void requireAllowed(Content.Vote vote) {
+    Poll poll = poll();
+    if (poll == null) {
+      throw new Malformed("this message is no poll");
+    } else if (!poll.allows(vote.options())) {
+      throw new Malformed(
+          "choose %s of the %d options"
+              .formatted(poll.several() ? "some" : "one", poll.options().size()));
+    }
   }
 
   boolean hasDisappeared() {

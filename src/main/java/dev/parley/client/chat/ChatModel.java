@@ -321,6 +321,17 @@ public final class ChatModel {
         && outbox.add(chat, null, new Content.Reaction(entry.id(), emoji));
   }
 
+  /**
+   * Votes in a poll; no option takes the vote back.
+   *
+   * @throws Malformed if the message is no poll, or does not allow these options
+   */
+  public boolean vote(Chat chat, ChatMessage entry, List<Integer> options) {
+    Content.Vote vote = new Content.Vote(entry.id(), options);
+    entry.requireAllowed(vote);
+    return entry.actions().react() && outbox.add(chat, null, vote);
+  }
+
   /** Replaces the text of one of the user's messages. Only that of a file may be empty. */
   public boolean edit(Chat chat, ChatMessage entry, String text, Markup markup) {
     return entry.actions().edit()

@@ -219,10 +219,14 @@ final class ChatWriter {
       return post(chat, change.toDraft(), 0, false, check);
     }
     Hash id = change.targets().get(0);
+    String verb = change instanceof Content.Vote ? "vote on" : "react to";
     ChatMessage target =
         change instanceof Content.Edit
             ? target(chat, id, Actions::edit, "you cannot edit this message")
-            : target(chat, id, Actions::react, "you cannot react to this message");
+            : target(chat, id, Actions::react, "you cannot " + verb + " this message");
+    if (change instanceof Content.Vote vote) {
+      target.requireAllowed(vote);
+    }
     if (change instanceof Content.Edit && change.text().isEmpty() && target.files().isEmpty()) {
       throw new Malformed("text", "must not be empty without a file");
     }

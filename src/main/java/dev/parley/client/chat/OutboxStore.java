@@ -140,7 +140,8 @@ final class OutboxStore {
                 it.markup(),
                 it.forwarded(),
                 WriteConcern.valueOf(json.getString("concern")),
-                json.getBoolean("encrypted"))
+                json.getBoolean("encrypted"),
+                it.poll())
             : null;
     OutboxLetter letter =
         new OutboxLetter(

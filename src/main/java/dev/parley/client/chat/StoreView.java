@@ -12,6 +12,7 @@ import dev.parley.client.conversation.Gaps;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.conversation.Votes;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.store.ChatStorage;
@@ -30,6 +31,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -275,8 +277,11 @@ final class StoreView {
 
   /** Whether a change has an effect, or may have one when its target arrives. */
   boolean mayCount(Recipient chat, Posted change) {
+    // Each of many votes must not read all the others.
+    BiFunction<Hash, Hash, FullMessage> find =
+        change.content() instanceof Content.Vote ? history::findUnchanged : history::find;
     return change.content().targets().stream()
-        .map(id -> history.find(chat.chat(self), id))
+        .map(id -> find.apply(chat.chat(self), id))
         .anyMatch(
             text ->
                 text == null
@@ -293,7 +298,11 @@ final class StoreView {
     MessageView before = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
     relevant.add(change);
     MessageView after = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
-    boolean takesBack = change.content() instanceof Content.Reaction it && it.emoji().isEmpty();
+    boolean takesBack =
+        change.content() instanceof Content.Reaction it && it.emoji().isEmpty()
+            || change.content() instanceof Content.Vote vote
+                && vote.options().isEmpty()
+                && !after.votes().equals(Votes.NONE);
     return after.state() == MessageView.State.SHOWN && (takesBack || !after.equals(before));
   }
 

@@ -32,6 +32,7 @@ public sealed interface Content {
     EDIT(12, Use.CHANGE, Edit::parse),
     DELETE(13, Use.CHANGE, Delete::parse),
     TIMER(14, Use.SHOWN, Timer::parse),
+    VOTE(19, Use.RESPONSE, Vote::parse),
     UNKNOWN(-1, Use.SHOWN, fields -> Optional.empty()),
     UNREADABLE(-1, Use.SHOWN, fields -> Optional.empty());
 
@@ -164,6 +165,7 @@ public sealed interface Content {
    * @param forwarded whether the author took it from another chat
    * @param timer how long after its signed time it disappears, in whole seconds; zero for never
    * @param previous null for none
+   * @param poll what its lines say if it is a poll; otherwise null
    */
   record Text(
       String text,
@@ -172,7 +174,8 @@ public sealed interface Content {
       Markup markup,
       boolean forwarded,
       Duration timer,
-      @Nullable Previous previous)
+      @Nullable Previous previous,
+      @Nullable Poll poll)
       implements Content {
 
     public Text {
@@ -181,14 +184,22 @@ public sealed interface Content {
         throw new Malformed("a message can have at most " + Attachment.MAX_FILES + " files");
       }
       files = List.copyOf(files);
+      if (poll != null
+          && !(text.equals(poll.text()) && files.isEmpty() && markup.equals(Markup.NONE))) {
+        throw new Malformed("a poll has no other text, no files and no markup");
+      }
     }
 
     public Text(String text, @Nullable Hash replyTo, List<Attachment> files) {
-      this(text, replyTo, files, Markup.NONE, false, Duration.ZERO, null);
+      this(text, replyTo, files, Markup.NONE, false, Duration.ZERO, null, null);
     }
 
     public static Text of(String text) {
       return new Text(text, null, List.of());
+    }
+
+    public static Text of(Poll poll) {
+      return new Text(poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll);
     }
 
     /** Without a text and a file it has only items that a newer version may know. */
@@ -201,15 +212,17 @@ public sealed interface Content {
         return Optional.empty();
       }
       ContentItems items = new ContentItems(fields.control());
+      Poll poll = files.isEmpty() ? items.poll(fields.text()).orElse(null) : null;
       return Optional.of(
           new Text(
               fields.text(),
               items.target().orElse(null),
               files,
-              items.markup(fields.text()),
+              poll == null ? items.markup(fields.text()) : Markup.NONE,
               items.isForwarded(),
               items.timer().orElse(Duration.ZERO),
-              items.previous().orElse(null)));
+              items.previous().orElse(null),
+              poll));
     }
 
     @Override
@@ -229,35 +242,39 @@ public sealed interface Content {
       if (previous != null) {
         items.addPrevious(previous);
       }
+      if (poll != null) {
+        items.addPoll(poll);
+      }
       return draft(this, items.encode());
     }
 
+    /** With another text it is no poll. */
     public Text withText(String newText) {
-      return new Text(newText, replyTo, files, markup, forwarded, timer, previous);
+      return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null);
     }
 
     public Text withReplyTo(@Nullable Hash newReplyTo) {
-      return new Text(text, newReplyTo, files, markup, forwarded, timer, previous);
+      return new Text(text, newReplyTo, files, markup, forwarded, timer, previous, poll);
     }
 
     public Text withFiles(List<Attachment> newFiles) {
-      return new Text(text, replyTo, newFiles, markup, forwarded, timer, previous);
+      return new Text(text, replyTo, newFiles, markup, forwarded, timer, previous, poll);
     }
 
     public Text withMarkup(Markup newMarkup) {
-      return new Text(text, replyTo, files, newMarkup, forwarded, timer, previous);
+      return new Text(text, replyTo, files, newMarkup, forwarded, timer, previous, poll);
     }
 
     public Text withForwarded(boolean newForwarded) {
-      return new Text(text, replyTo, files, markup, newForwarded, timer, previous);
+      return new Text(text, replyTo, files, markup, newForwarded, timer, previous, poll);
     }
 
     public Text withTimer(Duration newTimer) {
-      return new Text(text, replyTo, files, markup, forwarded, newTimer, previous);
+      return new Text(text, replyTo, files, markup, forwarded, newTimer, previous, poll);
     }
 
     public Text withPrevious(@Nullable Previous newPrevious) {
-      return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious);
+      return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious, poll);
     }
 
     @Override
@@ -344,6 +361,48 @@ public sealed interface Content {
     @Override
     public String searchText() {
       return "";
+    }
+  }
+
+  /**
+   * The author's vote in a poll. It replaces the author's earlier one.
+   *
+   * @param options the indexes of the chosen options, from 0; none takes the vote back
+   */
+  record Vote(Hash target, List<Integer> options) implements Content {
+
+    public Vote {
+      if (options.stream().anyMatch(option -> option < 0 || option >= Short.SIZE)) {
+        throw new Malformed("the poll has no such option");
+      }
+      options = options.stream().distinct().sorted().toList();
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      ContentItems items = new ContentItems(fields.control());
+      return items
+          .target()
+          .flatMap(target -> items.vote().map(options -> new Vote(target, options)));
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets()).addVote(options).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Vote(other, options);
+    }
+
+    @Override
+    public Type type() {
+      return Type.VOTE;
+    }
+
+    @Override
+    public List<Hash> targets() {
+      return List.of(target);
     }
   }
 

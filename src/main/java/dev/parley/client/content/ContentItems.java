@@ -9,10 +9,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads and writes the items in the control of a message. */
 final class ContentItems {
@@ -23,9 +25,13 @@ final class ContentItems {
   private static final int MARKDOWN = 7;
   private static final int FORWARDED = 8;
   private static final int PREVIOUS = 10;
+  private static final int POLL = 11;
+  private static final int EVENT = 12;
+  private static final int VOTE = 13;
 
   private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
   private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
+  private static final int EVENT_BYTES = Long.BYTES + Integer.BYTES;
 
   private final List<Item> items;
 
@@ -61,6 +67,34 @@ final class ContentItems {
     return first(PREVIOUS, PREVIOUS_BYTES)
         .map(in -> new Content.Previous(hash(in), in.getLong()))
         .filter(previous -> previous.ts() >= 0 && previous.ts() <= Hlc.MAX_PHYSICAL_MS);
+  }
+
+  Optional<Poll> poll(String text) {
+    return first(POLL, 1)
+        .map(ByteBuffer::get)
+        .filter(several -> several == 0 || several == 1)
+        .flatMap(several -> Poll.parse(text, several == 1, event().orElse(null)));
+  }
+
+  private Optional<Poll.Event> event() {
+    return first(EVENT, EVENT_BYTES)
+        .filter(in -> Poll.Event.fits(in.getLong(0), in.getInt(Long.BYTES)))
+        .map(
+            in ->
+                new Poll.Event(
+                    Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
+  }
+
+  /** The indexes of the options that a vote chooses. */
+  Optional<List<Integer>> vote() {
+    return first(VOTE, Short.BYTES)
+        .map(ByteBuffer::getShort)
+        .map(
+            mask ->
+                IntStream.range(0, Short.SIZE)
+                    .filter(bit -> (mask >> bit & 1) == 1)
+                    .boxed()
+                    .toList());
   }
 
   Markup markup(String text) {
@@ -181,6 +215,24 @@ final class ContentItems {
     add(
         PREVIOUS,
         ByteBuffer.allocate(PREVIOUS_BYTES).put(previous.id().view()).putLong(previous.ts()));
+  }
+
+  void addPoll(Poll poll) {
+    add(POLL, ByteBuffer.allocate(1).put((byte) (poll.several() ? 1 : 0)));
+    Poll.Event event = poll.event();
+    if (event != null) {
+      add(
+          EVENT,
+          ByteBuffer.allocate(EVENT_BYTES)
+              .putLong(event.start().toEpochMilli())
+              .putInt((int) event.length().toMinutes()));
+    }
+  }
+
+  ContentItems addVote(List<Integer> options) {
+    int mask = options.stream().mapToInt(option -> 1 << option).sum();
+    add(VOTE, ByteBuffer.allocate(Short.BYTES).putShort((short) mask));
+    return this;
   }
 
   private void add(int type, ByteBuffer value) {

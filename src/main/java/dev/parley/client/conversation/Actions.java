@@ -2,20 +2,25 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.content.Content;
 
-/** What the reader can do with a message, so that other readers accept it. */
+/**
+ * What the reader can do with a message, so that other readers accept it.
+ *
+ * @param react in a poll, also vote
+ */
 public record Actions(boolean react, boolean edit, boolean delete, boolean forward) {
 
   /** A stamp after all others. */
-  private static final long NOW = Long.MAX_VALUE;
+  static final long NOW = Long.MAX_VALUE;
 
   public static Actions of(Posted message, MessageView view, ChatFacts facts) {
     boolean isShown = message.isText() && view.state() == MessageView.State.SHOWN;
     boolean isReadable = isShown && view.content() instanceof Content.Text;
+    boolean isPoll = view.content() instanceof Content.Text text && text.poll() != null;
     boolean mayWrite = facts.mayWrite(facts.self(), NOW);
     boolean isOwn = message.author().equals(facts.self());
     return new Actions(
         facts.mayRespond(facts.self(), NOW) && isReadable,
-        mayWrite && isReadable && isOwn,
+        mayWrite && isReadable && isOwn && !isPoll,
         mayWrite && isShown && (isOwn || facts.isAdminSince(facts.self(), NOW)),
         isReadable);
   }

@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
+import dev.parley.client.content.Poll;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public record MessageView(
     Address admin,
     long editedAt,
     Reactions reactions,
+    Votes votes,
     boolean mentionsUser,
     long disappearsAt,
     long eraseAt) {
@@ -53,7 +55,8 @@ public record MessageView(
   public static MessageView of(
       Posted message, Collection<Posted> changes, ChatFacts facts, long now) {
     if (!message.isText()) {
-      return new MessageView(State.SHOWN, message.content(), null, 0, Reactions.NONE, false, 0, 0);
+      return new MessageView(
+          State.SHOWN, message.content(), null, 0, Reactions.NONE, Votes.NONE, false, 0, 0);
     }
     Posted.Erased erased = message.erased();
     long disappearsAt = message.disappearsAt();
@@ -120,7 +123,8 @@ public record MessageView(
   }
 
   private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {
-    return new MessageView(state, NOTHING, admin, 0, Reactions.NONE, false, disappearsAt, eraseAt);
+    return new MessageView(
+        state, NOTHING, admin, 0, Reactions.NONE, Votes.NONE, false, disappearsAt, eraseAt);
   }
 
   private static MessageView shown(
@@ -132,11 +136,14 @@ public record MessageView(
           null,
           0,
           Reactions.NONE,
+          Votes.NONE,
           false,
           disappearsAt,
           disappearsAt);
     }
-    Posted edit = latestEdit(message, text, changes, facts);
+    Poll poll = text.poll();
+    // An edit could change what people have voted for.
+    Posted edit = poll != null ? null : latestEdit(message, text, changes, facts);
     if (edit != null) {
       text =
           text.withText(edit.content().text()).withMarkup(((Content.Edit) edit.content()).markup());
@@ -147,9 +154,18 @@ public record MessageView(
     boolean mentionsUser =
         !message.author().equals(facts.self()) && text.markup().mentions(facts.self());
     Reactions reactions = Reactions.of(message, changes, facts);
+    Votes votes = poll == null ? Votes.NONE : Votes.of(message, poll, changes, facts);
     long editedAt = edit == null ? 0 : edit.ts();
     return new MessageView(
-        State.SHOWN, text, null, editedAt, reactions, mentionsUser, disappearsAt, disappearsAt);
+        State.SHOWN,
+        text,
+        null,
+        editedAt,
+        reactions,
+        votes,
+        mentionsUser,
+        disappearsAt,
+        disappearsAt);
   }
 
   /** A plain edit of an encrypted text is ignored: the result would look as if it were secret. */

@@ -113,7 +113,8 @@ public final class History {
   /** The device may never get a text that was deleted, and its edits have its words too. */
   private void removeDeletedEdits(StoredMessage change, Hash target) {
     Address author = change.posted().author();
-    if (change.posted().content() instanceof Content.Reaction) {
+    // Else each of many votes for a poll that comes later would read all the others.
+    if (change.posted().content().type().isResponse()) {
       return;
     }
     List<Content> latest =
@@ -250,6 +251,12 @@ public final class History {
   public FullMessage find(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::load).orElse(null));
+  }
+
+  /** The same without its changes, of which there may be many. */
+  public FullMessage findUnchanged(Hash chat, Hash id) {
+    return database.read(
+        () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::withAttempts).orElse(null));
   }
 
   /** Whether the device has a message, also an unreadable or erased one. */

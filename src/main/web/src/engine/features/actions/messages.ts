@@ -44,21 +44,21 @@ export interface MessageParts extends GroupParts {
 
 export class MessageActions {
   constructor(
-    private readonly parts: MessageParts,
-    private readonly chat: ChatId,
+    readonly parts: MessageParts,
+    readonly chat: ChatId,
   ) {}
 
   private get tables() {
     return this.parts.session.store.tables;
   }
 
-  private async enqueue(chat: ChatId, fields: Partial<Outgoing>): Promise<void> {
+  async enqueue(chat: ChatId, fields: Partial<Outgoing>): Promise<void> {
     const outgoing = newOutgoing(this.parts.session.env, chat, fields);
     await this.tables.outgoing.change(outgoing.id, () => outgoing);
     await this.parts.chats.accept(chat);
   }
 
-  private viewOf(target: Target): MessageView {
+  viewOf(target: Target): MessageView {
     const { contents } = this.parts;
     return isStored(target) ? contents.view(this.chat, target) : contents.viewOfOutgoing(target);
   }
@@ -106,12 +106,12 @@ export class MessageActions {
     return changesOf(this.parts.session, target).filter(id => this.tables.outgoing.at(id).peek()!.type === EDIT);
   }
 
-  /** The copy has no quote and no mentions, and the timer of its chat. Its files get new keys in each chat. */
+  /** The copy has no quote, no mentions and no votes, and the timer of its chat. Its files get new keys in each chat. */
   async forward(target: Target, to: readonly ChatId[]): Promise<void> {
     const { files, conversationOf } = this.parts;
     const { content } = this.viewOf(target);
     if (content?.type !== TEXT) return;
-    const { markdown } = content;
+    const { markdown, poll } = content;
     // The words under a mention were never shown to the user.
     const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
@@ -127,7 +127,7 @@ export class MessageActions {
     for (const chat of to) {
       const { timer } = conversationOf(chat);
       await files.send(
-        newOutgoing(this.parts.session.env, chat, { text, markup: { markdown }, forwarded: true, timer }),
+        newOutgoing(this.parts.session.env, chat, { text, markup: { markdown }, poll, forwarded: true, timer }),
         copies,
       );
       await this.parts.chats.accept(chat);

@@ -5,6 +5,7 @@ import type { MessageView } from './message-view';
 import type { Posted } from './posted';
 
 export interface Actions {
+  /** In a poll, also vote. */
   readonly react: boolean;
   readonly edit: boolean;
   readonly delete: boolean;
@@ -14,11 +15,12 @@ export interface Actions {
 export function actionsOn(message: Posted, view: MessageView, facts: ChatFacts): Actions {
   const isShown = message.type === TEXT && view.state === 'shown';
   const isReadable = isShown && view.content !== undefined;
+  const isPoll = view.content?.type === TEXT && view.content.poll !== undefined;
   const writes = mayWrite(facts, facts.self, NOW);
   const isOwn = message.author === facts.self;
   return {
     react: mayRespond(facts, facts.self, NOW) && isReadable,
-    edit: writes && isReadable && isOwn,
+    edit: writes && isReadable && isOwn && !isPoll,
     delete: writes && isShown && (isOwn || isAdminSince(facts, facts.self, NOW)),
     forward: isReadable,
   };

@@ -6,6 +6,7 @@ import { ALL, type Mention } from '../items';
 import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
+import { type Votes, votesIn } from './votes';
 
 /** How long a device keeps a text that an admin has deleted. */
 export const ADMIN_DELAY_MS = 7 * DAY;
@@ -23,6 +24,8 @@ export interface MessageView {
   /** The signed time of the edit that counts. */
   readonly editedAt?: Time | undefined;
   readonly reactions: Reactions;
+  /** Set for a poll that is shown. */
+  readonly votes?: Votes | undefined;
   /** Whether it is by somebody else and mentions the reader. */
   readonly mentionsUser: boolean;
   /** When its timer runs out. */
@@ -86,7 +89,8 @@ function shown(
   facts: ChatFacts,
   disappearsAt: Time | undefined,
 ): MessageView {
-  const edit = latestEdit(message, original, changes, facts);
+  // An edit could change what people have voted for.
+  const edit = original.poll ? undefined : latestEdit(message, original, changes, facts);
   let content = original;
   if (edit) {
     const { text, markdown, mentions } = edit.content as Edit;
@@ -99,6 +103,7 @@ function shown(
     content,
     editedAt: edit?.ts,
     reactions: reactionsTo(message, changes, facts),
+    votes: original.poll && votesIn(message, original.poll, changes, facts),
     mentionsUser:
       message.author !== facts.self && !!content.mentions?.some(({ user }) => user === facts.self || user === ALL),
     disappearsAt,

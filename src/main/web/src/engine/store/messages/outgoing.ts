@@ -2,7 +2,7 @@
 import type { Address, ChatId, Draft, RefusedChange, Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
-import { type Content, DELETE, EDIT, REACTION, TEXT, TIMER } from '../../protocol/content';
+import { type Content, DELETE, EDIT, REACTION, TEXT, TIMER, VOTE } from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
 import { encryptedFiles } from '../../protocol/files/item';
@@ -42,7 +42,7 @@ interface Sending<C> {
 
 const SENDING: { readonly [C in Content as C['type']]: Sending<C> } = {
   [TEXT]: {
-    content: ({ text, markup, replyTo, forwarded, timer, files }) => ({
+    content: ({ text, markup, replyTo, forwarded, timer, files, poll }) => ({
       type: TEXT,
       text,
       ...markup,
@@ -50,12 +50,17 @@ const SENDING: { readonly [C in Content as C['type']]: Sending<C> } = {
       files,
       forwarded,
       timer,
+      poll,
     }),
     refusedAs: undefined,
   },
   [REACTION]: {
     content: ({ text, targets = [] }) => ({ type: REACTION, target: targets[0]!, emoji: text }),
     refusedAs: 'reaction',
+  },
+  [VOTE]: {
+    content: ({ options = [], targets = [] }) => ({ type: VOTE, target: targets[0]!, options }),
+    refusedAs: 'vote',
   },
   [EDIT]: {
     content: ({ text, markup, targets = [] }) => ({ type: EDIT, target: targets[0]!, text, ...markup }),

@@ -103,6 +103,49 @@ class ChangeCommandsTest {
   }
 
   @Test
+  void read_shows_who_has_voted_for_what() {
+    ok("alice", "poll", bob, "Which day?", "Saturday", "Sunday\u001b[2J");
+    String id = last("bob", alice).getString("msg_id").substring(0, 6);
+    ok("bob", "vote", alice, id, "1");
+    ok("bob", "vote", alice, id, "2");
+
+    assertThat(ok("bob", "read", alice).out())
+        .contains(
+            "> Which day? (poll)\n[ ] 1. (0 votes) Saturday\n[x] 2. (1 vote) Sunday\\u{1b}[2J\n    you\n");
+    assertThat(
+            last("alice", bob)
+                .getJsonObject("poll")
+                .getJsonArray("options")
+                .getJsonObject(1)
+                .encode())
+        .endsWith("\"voters\":[\"" + bob + "\"],\"own\":false}");
+    assertThat(as("bob", "vote", alice, id, "1", "2").err())
+        .contains("choose one of the 2 options");
+    assertThat(as("bob", "vote", alice, id, "3").err()).contains("choose one of the 2 options");
+    assertThat(as("alice", "edit", bob, id, "Other").err()).contains("you cannot edit");
+    assertThat(as("bob", "vote", alice, send("alice", bob, "hi"), "1").err()).contains("no poll");
+    ok("bob", "vote", alice, id, "0");
+    assertThat(ok("alice", "read", bob).out()).contains("[ ] 2. (0 votes)");
+  }
+
+  @Test
+  void a_forwarded_event_keeps_its_time_and_has_no_votes() {
+    ok("alice", "poll", bob, "Regatta", "--at", "2027-01-09T09:30+01:00", "--for", "90m");
+    String id = last("bob", alice).getString("msg_id");
+    ok("bob", "vote", alice, id, "1");
+    ok("bob", "forward", alice, id, alice);
+
+    JsonObject poll = last("alice", bob).getJsonObject("poll");
+    assertThat(poll.getLong("start_ts")).isEqualTo(1_799_483_400_000L);
+    assertThat(poll.getInteger("minutes")).isEqualTo(90);
+    assertThat(ok("alice", "read", bob).out())
+        .containsSubsequence(
+            "Regatta (event, 2027-01-0", "1. (1 vote) Yes", "(forwarded)", "1. (0 votes) Yes");
+    assertThat(as("alice", "poll", bob, "Regatta", "--at", "Saturday").code()).isEqualTo(2);
+    assertThat(as("alice", "poll", bob, "Which day?", "Saturday").code()).isEqualTo(2);
+  }
+
+  @Test
   void read_shows_the_result_of_reactions_edits_and_deletes() {
     String id = send("alice", bob, "tea at fife?");
     ok("bob", "react", alice, id, ":+1:");

@@ -98,6 +98,12 @@ final class PageJson {
             message.reactions().counts().stream()
                 .map(it -> JsonObject.of("emoji", it.emoji(), "count", it.count()))
                 .toList())
+        .put("votes", JsonObject.of("own", message.votes().own()))
+        .put(
+            "voters",
+            message.votes().byOption().stream()
+                .map(voters -> voters.stream().map(Address::toString).toList())
+                .toList())
         .put(
             "offers",
             JsonObject.of(

@@ -12,6 +12,7 @@ import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
+import dev.parley.client.content.Poll;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.e2ee.OwnKeys;
@@ -405,6 +406,21 @@ final class SteeredDevice implements ChatModel.Listener {
       case "send" -> {
         Outgoing text = outgoing(command);
         yield chat -> model.send(chat, text);
+      }
+      case "sendPoll" -> {
+        List<String> options =
+            command.getJsonArray("options").stream().map(Object::toString).toList();
+        Poll poll =
+            Poll.of(command.getString("text"), options).withSeveral(command.getBoolean("several"));
+        yield chat -> model.send(chat, Outgoing.of(poll));
+      }
+      case "vote" -> {
+        List<Integer> options =
+            command.getJsonArray("options").stream().map(Integer.class::cast).toList();
+        yield chat ->
+            chat.entry(target)
+                .filter(it -> it.poll() != null && model.vote(chat, it, options))
+                .isPresent();
       }
       case "edit" ->
           chat ->

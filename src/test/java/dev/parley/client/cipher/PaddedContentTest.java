@@ -31,7 +31,8 @@ class PaddedContentTest {
                 new Markup(true, mentions),
                 true,
                 Duration.ofDays(1),
-                new Content.Previous(id, 1))
+                new Content.Previous(id, 1),
+                null)
             .toDraft();
 
     assertThat(PaddedContent.decode(Bytes.of(PaddedContent.encode(longest)))).isEqualTo(longest);

@@ -10,6 +10,8 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,6 +52,7 @@ class ContentVectorsTest {
       assertMarkup(text.markup(), vector);
       assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());
       assertThat(text.forwarded()).isEqualTo(vector.has("forwarded"));
+      assertThat(text.poll()).isEqualTo(vector.has("poll") ? poll(vector.get("poll")) : null);
       JsonNode previous = vector.get("previous");
       assertThat(text.previous())
           .isEqualTo(
@@ -59,6 +62,8 @@ class ContentVectorsTest {
                       Hash.parse(previous.get(0).asText()), previous.get(1).asLong()));
     } else if (content instanceof Content.Edit edit) {
       assertMarkup(edit.markup(), vector);
+    } else if (content instanceof Content.Vote vote) {
+      assertThat(vector.get("options")).map(JsonNode::asInt).isEqualTo(vote.options());
     } else if (content instanceof Content.Timer timer) {
       assertThat(timer.duration().toSeconds()).isEqualTo(vector.path("timer").asLong());
     } else if (content instanceof Content.Moved moved) {
@@ -70,6 +75,19 @@ class ContentVectorsTest {
     if (vector.get("written").asBoolean()) {
       assertThat(content.toDraft()).isEqualTo(fields);
     }
+  }
+
+  private static Poll poll(JsonNode json) {
+    List<String> options = new ArrayList<>();
+    json.get("options").forEach(option -> options.add(option.asText()));
+    JsonNode time = json.get("event");
+    Poll.Event event =
+        time == null
+            ? null
+            : new Poll.Event(
+                Instant.ofEpochMilli(time.get("start").asLong()),
+                Duration.ofMinutes(time.get("minutes").asLong()));
+    return new Poll(json.get("question").asText(), options, json.get("several").asBoolean(), event);
   }
 
   private static void assertMarkup(Markup markup, JsonNode vector) {

@@ -188,6 +188,11 @@ class StoriesTest {
         view.reactions().counts().stream()
             .map(one -> List.of(one.emoji(), one.count(), one.own()))
             .toList());
+    json.put(
+        "votes",
+        view.votes().byOption().stream()
+            .map(voters -> voters.stream().map(Story::name).toList())
+            .toList());
     if (view.state() != MessageView.State.SHOWN) {
       json.put("state", view.state().name().toLowerCase(Locale.ROOT));
     } else if (view.content() instanceof Content.Text text) {

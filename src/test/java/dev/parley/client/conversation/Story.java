@@ -6,6 +6,7 @@ import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
+import dev.parley.client.content.Poll;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -181,6 +182,7 @@ record Story(JsonNode json) {
     JsonNode previous = message.get("previous");
     return switch (Content.Type.of(message.get("type").asInt())) {
       case REACTION -> new Content.Reaction(target, text);
+      case VOTE -> new Content.Vote(target, map(message.get("options"), JsonNode::asInt));
       case EDIT -> new Content.Edit(target, text, markup);
       case DELETE -> new Content.Delete(map(message.get("targets"), one -> id(one.asInt())));
       case TIMER -> new Content.Timer(timer);
@@ -194,8 +196,15 @@ record Story(JsonNode json) {
               timer,
               previous == null
                   ? null
-                  : new Content.Previous(id(previous.get(0).asInt()), previous.get(1).asLong()));
+                  : new Content.Previous(id(previous.get(0).asInt()), previous.get(1).asLong()),
+              message.has("poll") ? poll(text, message.get("poll").asText()) : null);
     };
+  }
+
+  private static Poll poll(String text, String kind) {
+    List<String> lines = text.lines().toList();
+    List<String> options = lines.stream().skip(1).map(line -> line.split(" ", 2)[1]).toList();
+    return Poll.of(lines.get(0), options).withSeveral(kind.equals("several"));
   }
 
   private static List<Attachment> files() {

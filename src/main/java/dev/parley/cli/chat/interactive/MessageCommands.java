@@ -4,6 +4,7 @@ import dev.parley.base.Emoji;
 import dev.parley.base.Malformed;
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.EmojiNames;
+import dev.parley.cli.chat.text.PollText;
 import dev.parley.cli.chat.text.TimerText;
 import dev.parley.cli.chat.text.TypedText;
 import dev.parley.client.Recipient;
@@ -12,11 +13,13 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
+import dev.parley.client.content.Poll;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes and changes messages in the open conversation. A command acts on the message that the user
@@ -61,6 +64,22 @@ public final class MessageCommands {
             .orElse("");
     String emoji = typed.isEmpty() && !own.isEmpty() ? "" : EmojiNames.parse(typed);
     queued(model.core.react(chat, entry, Emoji.withoutSelectors(emoji).equals(own) ? "" : emoji));
+  }
+
+  /** Sends a poll whose question and options are separated by bars. */
+  void poll(String typed) {
+    List<String> parts = Stream.of(typed.split("\\|")).map(String::strip).toList();
+    require(parts.size() > 2, "write it like this: /poll Which day? | Saturday | Sunday");
+    sendLiteral(Outgoing.of(Poll.of(parts.get(0), parts.subList(1, parts.size()))));
+  }
+
+  void vote(String numbers) {
+    Chat chat = model.requireOpen();
+    Optional<ChatMessage> latest =
+        chat.entries().descendingSet().stream().filter(entry -> entry.poll() != null).findFirst();
+    ChatMessage entry = target(chat, latest, "vote on");
+    require(entry.actions().react(), "you can't vote on this message");
+    queued(model.core.vote(chat, entry, PollText.parseVote(List.of(numbers.split("[\\s,]+")))));
   }
 
   /** Edits a message. Without a text, it offers the old one. */

@@ -28,6 +28,14 @@ public enum SlashCommand {
   FORWARD("WHO", "send somebody a copy of it", Commands::forward),
   EDIT("[TEXT]", "change your last message", (commands, text) -> commands.messages.edit(text)),
   DELETE("", "delete it for everybody", (commands, none) -> commands.messages.delete()),
+  POLL(
+      "QUESTION | OPTION | OPTION…",
+      "send a poll",
+      (commands, text) -> commands.messages.poll(text)),
+  VOTE(
+      "NUMBER…",
+      "vote in the latest poll; 0 takes it back",
+      (commands, numbers) -> commands.messages.vote(numbers)),
   LITERAL(
       "TEXT",
       "send a text without formatting and mentions",

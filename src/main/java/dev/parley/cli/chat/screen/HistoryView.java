@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import dev.parley.cli.chat.interactive.InteractiveModel;
 import dev.parley.cli.chat.screen.Pane.ScrollPosition;
 import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.chat.text.PollText;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.content.Content;
@@ -213,6 +214,7 @@ final class HistoryView {
                   + '.'));
     } else {
       addText(entry, lines);
+      addOptions(entry, lines);
       addReactions(entry, lines);
     }
     if (entry.equals(lastOwn)
@@ -277,22 +279,37 @@ final class HistoryView {
       return view;
     }
     if (entry.content() instanceof Content.Text text) {
-      view.add(text.text(), text.markup());
+      view.add(text.poll() == null ? text.text() : text.poll().question(), text.markup());
       if (!text.files().isEmpty()) {
         view.append(ContentText.labels(text.files(), InteractiveModel.saveCommand(chat, entry)));
       }
     } else {
       view.add(ContentText.of(entry.content(), ""), Markup.NONE);
     }
-    ContentText.notes(entry, time -> disappearance(entry, time.atZone(zone))).forEach(view::note);
+    ContentText.notes(entry, time -> nearbyTime(entry, time.atZone(zone))).forEach(view::note);
     return view;
   }
 
-  private String disappearance(ChatMessage entry, ZonedDateTime time) {
+  /** A time, without the day or the year if that is the one of a message. */
+  private String nearbyTime(ChatMessage entry, ZonedDateTime time) {
     if (time.getYear() != day(entry).getYear()) {
       return DATE_WITH_YEAR.format(time);
     }
     return (time.toLocalDate().equals(day(entry)) ? TIME : DATE).format(time);
+  }
+
+  /** The bar is left of the indent, like the mark of an {@link #aside}. */
+  private void addOptions(ChatMessage entry, List<AttributedString> lines) {
+    if (entry.poll() == null) {
+      return;
+    }
+    for (String line : PollText.lines(entry.poll(), entry.votes(), model.names::of)) {
+      lines.add(
+          new AttributedStringBuilder()
+              .append(" ".repeat(INDENT - 2) + "│ ", QUIET)
+              .append(Cells.fit(Cells.visible(line), width - INDENT).stripTrailing())
+              .toAttributedString());
+    }
   }
 
   /** Their mark is left of the indent, like that of an {@link #aside}. */

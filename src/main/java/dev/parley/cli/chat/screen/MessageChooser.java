@@ -8,6 +8,8 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Reactions.Reactor;
+import dev.parley.protocol.Address;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -137,12 +139,20 @@ final class MessageChooser {
   }
 
   private void showReactors(ChatMessage entry) {
-    List<Reactor> reactors = entry.reactions().reactors();
-    if (reactors.isEmpty()) {
+    List<String> lines = new ArrayList<>();
+    List<List<Address>> voters = entry.votes().byOption();
+    for (int i = 0; i < voters.size(); i++) {
+      for (Address voter : voters.get(i)) {
+        lines.add((i + 1) + ".  " + model.names.of(voter));
+      }
+    }
+    for (Reactor one : entry.reactions().reactors()) {
+      lines.add(one.emoji() + "  " + model.names.of(one.user()));
+    }
+    if (lines.isEmpty()) {
       throw new Malformed("nobody has reacted to this message");
     }
     model.pageTop = 0;
-    model.page =
-        reactors.stream().map(one -> one.emoji() + "  " + model.names.of(one.user())).toList();
+    model.page = lines;
   }
 }

@@ -43,7 +43,7 @@ public final class ContentText {
         yield after(
             content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
       }
-      case REACTION, EDIT, DELETE, UNREADABLE -> "";
+      case REACTION, VOTE, EDIT, DELETE, UNREADABLE -> "";
     };
   }
 
@@ -84,6 +84,7 @@ public final class ContentText {
   /** The remarks after a message, each in parentheses. */
   public static List<String> notes(ChatMessage entry, Function<Instant, String> time) {
     return Stream.of(
+            entry.poll() == null ? "" : PollText.kind(entry.poll(), time),
             entry.editedAt() == null ? "" : "edited",
             entry.disappearsAt() == null ? "" : "disappears " + time.apply(entry.disappearsAt()),
             entry.remark())
@@ -96,7 +97,7 @@ public final class ContentText {
     return read.time() == null ? "Read" : "Read " + time.apply(read.time());
   }
 
-  /** Describes a reaction, an edit, a delete or a new timer. The result is not escaped. */
+  /** Describes a reaction, a vote, an edit, a delete or a new timer. The result is not escaped. */
   public static String change(ChatMessage change, Function<Address, String> name) {
     // A delete that nodes carry out is never encrypted.
     boolean erases = !change.read().record().directive().erases().isEmpty();
@@ -114,6 +115,7 @@ public final class ContentText {
       case EDIT -> "edited a message: " + withNames(change, name);
       case REACTION ->
           change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
+      case VOTE -> PollText.describe((Content.Vote) change);
       case DELETE -> "deleted " + (count == 1 ? "a message" : count + " messages");
       case TEXT, MOVED, UNKNOWN, UNREADABLE -> "sent a message";
     };

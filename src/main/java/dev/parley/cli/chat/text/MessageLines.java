@@ -58,7 +58,7 @@ public record MessageLines(
     return lines;
   }
 
-  /** A quote, a gap and reactions have lines of their own, which a text cannot imitate. */
+  /** A quote, a gap, options and reactions have lines of their own, which a text cannot imitate. */
   public List<String> of(String prefix, ChatMessage entry) {
     List<String> lines = new ArrayList<>();
     if (entry.missingBefore()) {
@@ -68,6 +68,9 @@ public record MessageLines(
       lines.add("In reply to " + ContentText.of(entry.quote(), name));
     }
     lines.add(prefix + time(entry.time()) + ' ' + name.apply(entry.author()) + "> " + text(entry));
+    if (entry.poll() != null) {
+      lines.addAll(PollText.lines(entry.poll(), entry.votes(), name));
+    }
     if (!entry.reactions().counts().isEmpty()) {
       lines.add(
           entry.reactions().counts().stream()
@@ -83,7 +86,9 @@ public record MessageLines(
     }
     List<String> parts = new ArrayList<>();
     if (entry.content() instanceof Content.Text text) {
-      Content named = Content.Text.of(ContentText.withNames(text, name)).withFiles(text.files());
+      String words =
+          text.poll() == null ? ContentText.withNames(text, name) : text.poll().question();
+      Content named = Content.Text.of(words).withFiles(text.files());
       parts.add(ContentText.of(named, save.apply(entry)));
       parts.add(text.forwarded() ? "(forwarded)" : "");
     } else {

@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.VisibleCharacters;
+import dev.parley.cli.chat.interactive.Commands;
 import dev.parley.cli.chat.interactive.MessageCommands;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
@@ -11,7 +12,9 @@ import dev.parley.client.chat.Staged;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
+import dev.parley.client.content.Poll;
 import dev.parley.protocol.Address;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jline.utils.AttributedString;
@@ -63,6 +66,30 @@ class MessageDrawingTest {
     new MessageCommands(drawn.model).edit("");
 
     assertThat(drawn.model.pane(chat).input.text()).isEqualTo("/edit @Ada hi");
+  }
+
+  @Test
+  void a_poll_shows_its_votes_and_the_users_own_at_once() {
+    ChatMessage poll =
+        stage.add(chat, ada, null, Content.Text.of(Poll.of("Day?", List.of("Sat", "Sun"))));
+    stage.changes(chat, ada, new Content.Vote(poll.id(), List.of(1)));
+
+    new Commands(drawn.model, Path.of("")).run("/vote 2");
+
+    assertThat(drawn.lines(59, 12))
+        .containsSequence(
+            "12:00 Ada: Day? (poll)",
+            "    │ [ ] 1. (0 votes) Sat",
+            "    │ [x] 2. (2 votes) Sun",
+            "    │     Ada, You");
+  }
+
+  @Test
+  void a_typed_poll_is_split_at_its_bars() {
+    new Commands(drawn.model, Path.of("")).run("/poll Which day? | Sat|Sun");
+
+    assertThat(chat.entries().last().poll())
+        .isEqualTo(Poll.of("Which day?", List.of("Sat", "Sun")));
   }
 
   @Test

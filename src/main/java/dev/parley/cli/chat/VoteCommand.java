@@ -1,0 +1,26 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.text.PollText;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Sent;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** {@code parley chat vote}: votes in a poll, or takes the vote back. */
+final class VoteCommand extends MessageCommand {
+
+  private final Argument<String> id = parameter("ID", String.class, ID_HELP);
+  private final Argument<List<String>> numbers =
+      parameters("N", String.class, "The numbers of the options, from 1; 0 takes your vote back.");
+
+  VoteCommand(ChatCommand chat) {
+    super(chat, "Vote in a poll, or answer an event.", "It replaces your earlier vote there.");
+  }
+
+  @Override
+  Future<Sent> send(BlockingClient link) {
+    List<Integer> options = PollText.parseVote(numbers.get());
+    return link.chat().vote(in.get(), wholeId(link, id.get()), options);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.parley.cli.chat.text;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Poll;
+import dev.parley.client.conversation.Votes;
+import dev.parley.protocol.Address;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Polls and votes in the terminal, where options are numbered from 1. Nothing here is escaped. */
+public final class PollText {
+
+  /** How many voters are named below an option. */
+  private static final int NAMED = 20;
+
+  private PollText() {}
+
+  /** The remark after the question. */
+  public static String kind(Poll poll, Function<Instant, String> time) {
+    Poll.Event event = poll.event();
+    if (event == null) {
+      return poll.several() ? "poll, several answers" : "poll";
+    }
+    String end =
+        event.length().isZero() ? "" : " to " + time.apply(event.start().plus(event.length()));
+    return "event, " + time.apply(event.start()) + end;
+  }
+
+  /**
+   * A line for each option, and one below it with its voters. An option ends its line, so that its
+   * words cannot pass for a count or a name.
+   */
+  public static List<String> lines(Poll poll, Votes votes, Function<Address, String> name) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < poll.answers().size(); i++) {
+      List<Address> voters = votes.byOption().get(i);
+      String count = voters.size() + (voters.size() == 1 ? " vote" : " votes");
+      String mark = votes.own().contains(i) ? "[x] " : "[ ] ";
+      lines.add(mark + (i + 1) + ". (" + count + ") " + poll.answers().get(i));
+      if (!voters.isEmpty()) {
+        String more = voters.size() > NAMED ? " and " + (voters.size() - NAMED) + " more" : "";
+        lines.add(
+            voters.stream().limit(NAMED).map(name).collect(Collectors.joining(", ", "    ", more)));
+      }
+    }
+    return lines;
+  }
+
+  /** Says what the author of a vote has done, without the subject. */
+  public static String describe(Content.Vote vote) {
+    return vote.options().isEmpty()
+        ? "took a vote back"
+        : vote.options().stream()
+            .map(option -> String.valueOf(option + 1))
+            .collect(Collectors.joining(", ", "voted for option ", ""));
+  }
+
+  /** The indexes of the options whose numbers a user has typed; none for a single 0. */
+  public static List<Integer> parseVote(List<String> numbers) {
+    if (numbers.equals(List.of("0"))) {
+      return List.of();
+    } else if (!numbers.stream().allMatch(number -> number.matches("[1-9][0-9]?"))) {
+      throw new Malformed("write the numbers of the options, or only 0 to take your vote back");
+    }
+    return numbers.stream().map(number -> Integer.parseInt(number) - 1).toList();
+  }
+}

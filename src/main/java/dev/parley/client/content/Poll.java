@@ -1,0 +1,149 @@
+package dev.parley.client.content;
+
+import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.protocol.Hlc;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A question with options. It is sent as a {@link Content.Text}, whose lines are the question and
+ * the numbered options.
+ *
+ * @param question like each option, one line of 1 to 600 bytes
+ * @param options 2 to 12, as the author wrote them; show the {@link #answers}
+ * @param several whether a vote may choose more than one
+ * @param event null unless it asks who comes to an event
+ */
+@Stable
+@NullMarked
+public record Poll(String question, List<String> options, boolean several, @Nullable Event event) {
+
+  public static final int MAX_OPTIONS = 12;
+
+  private static final int MAX_LINE_BYTES = 600;
+  private static final List<String> EVENT_ANSWERS = List.of("Yes", "Maybe", "No");
+
+  /**
+   * The time of an event.
+   *
+   * @param length whole minutes, up to a year; zero if it has no end
+   */
+  public record Event(Instant start, Duration length) {
+
+    private static final long MAX_MINUTES = 525_600;
+
+    public Event {
+      if (start.isBefore(Instant.EPOCH)
+          || start.isAfter(Instant.ofEpochMilli(Hlc.MAX_PHYSICAL_MS))) {
+        throw new Malformed("start", "must be in the years 1970 to 6428");
+      }
+      if (!length.equals(Duration.ofMinutes(length.toMinutes())) || !fits(0, length.toMinutes())) {
+        throw new Malformed("length", "must be whole minutes, and at most a year");
+      }
+      start = Instant.ofEpochMilli(start.toEpochMilli());
+    }
+
+    static boolean fits(long startMs, long minutes) {
+      return startMs >= 0
+          && startMs <= Hlc.MAX_PHYSICAL_MS
+          && minutes >= 0
+          && minutes <= MAX_MINUTES;
+    }
+  }
+
+  /** Throws {@link Malformed} if readers would not take it for a poll. */
+  public Poll {
+    options = List.copyOf(options);
+    if (!fits(question, options)) {
+      throw new Malformed(
+          "a poll needs a question and 2 to %d options, each one line of at most %d bytes"
+              .formatted(MAX_OPTIONS, MAX_LINE_BYTES));
+    }
+    if (event != null && !mayBeEvent(options, several)) {
+      throw new Malformed("an event has three options, of which a vote chooses one");
+    }
+  }
+
+  /** A poll in which a vote chooses one option. */
+  public static Poll of(String question, List<String> options) {
+    return new Poll(question, options, false, null);
+  }
+
+  /** An event, to which people answer yes, maybe or no. */
+  public static Poll ofEvent(String title, Instant start, Duration length) {
+    return new Poll(title, EVENT_ANSWERS, false, new Event(start, length));
+  }
+
+  public Poll withSeveral(boolean mayChooseSeveral) {
+    return new Poll(question, options, mayChooseSeveral, event);
+  }
+
+  /** The options to show. Those of an event are yes, maybe and no, whatever its author wrote. */
+  public List<String> answers() {
+    return event == null ? options : EVENT_ANSWERS;
+  }
+
+  /** Whether it has the options with these indexes, and allows so many. */
+  public boolean allows(Collection<Integer> chosen) {
+    return chosen.stream().allMatch(option -> option >= 0 && option < options.size())
+        && (several || chosen.size() <= 1);
+  }
+
+  /** The text of its message. A client that knows no polls shows this. */
+  @Internal
+  public String text() {
+    StringBuilder text = new StringBuilder(question);
+    for (int i = 0; i < options.size(); i++) {
+      text.append('\n').append(numberOf(i)).append(options.get(i));
+    }
+    return text.toString();
+  }
+
+  /**
+   * Empty if the lines of the text are no poll.
+   *
+   * @param event it is left out if the poll cannot be one
+   */
+  static Optional<Poll> parse(String text, boolean several, @Nullable Event event) {
+    String[] lines = text.split("\n", MAX_OPTIONS + 2);
+    List<String> options = new ArrayList<>();
+    for (int i = 1; i < lines.length; i++) {
+      String number = numberOf(i - 1);
+      options.add(lines[i].startsWith(number) ? lines[i].substring(number.length()) : "");
+    }
+    return fits(lines[0], options)
+        ? Optional.of(
+            new Poll(lines[0], options, several, mayBeEvent(options, several) ? event : null))
+        : Optional.empty();
+  }
+
+  private static String numberOf(int option) {
+    return (option + 1) + ". ";
+  }
+
+  private static boolean mayBeEvent(List<String> options, boolean several) {
+    return options.size() == EVENT_ANSWERS.size() && !several;
+  }
+
+  private static boolean fits(String question, List<String> options) {
+    return options.size() >= 2
+        && options.size() <= MAX_OPTIONS
+        && isLine(question)
+        && options.stream().allMatch(Poll::isLine);
+  }
+
+  private static boolean isLine(String words) {
+    return !words.isEmpty()
+        && words.indexOf('\n') < 0
+        && words.getBytes(StandardCharsets.UTF_8).length <= MAX_LINE_BYTES;
+  }
+}

@@ -1,0 +1,56 @@
+/** The form of a poll: a text with a question and numbered options, and one or two items. */
+import type { Poll, PollEvent } from '../../model';
+import { concat, Reader, uint, utf8 } from '../base/bytes';
+import { encodeItem, findItem, Item, NOTHING } from './items';
+import { LATEST } from './records';
+
+export const MAX_OPTIONS = 12;
+/** Of the question, and of each option. */
+const MAX_LINE_BYTES = 600;
+/** A year. */
+export const MAX_EVENT_MINUTES = 525_600;
+/** Yes, maybe and no. */
+const EVENT_OPTIONS = 3;
+
+const numberOf = (option: number): string => `${option + 1}. `;
+
+/** The text of a poll. A client that knows no polls shows this. */
+export const pollText = ({ question, options }: Poll): string =>
+  [question, ...options.map((option, index) => numberOf(index) + option)].join('\n');
+
+export const encodePoll = ({ several, event }: Poll): Uint8Array =>
+  concat(
+    encodeItem(Item.poll, uint(Number(several), 1)),
+    event ? encodeItem(Item.event, concat(uint(event.start, 8), uint(event.minutes, 4))) : NOTHING,
+  );
+
+/** Undefined if the text is no poll, or a malformed one. */
+export function decodePoll(text: string, control: Uint8Array): Poll | undefined {
+  const several = findItem(control, Item.poll, 1)?.[0];
+  if (several !== 0 && several !== 1) return undefined;
+  const [question = '', ...lines] = text.split('\n', MAX_OPTIONS + 2);
+  const options = lines.map((line, index) =>
+    line.startsWith(numberOf(index)) ? line.slice(numberOf(index).length) : '',
+  );
+  const fits = (words: string): boolean => words !== '' && utf8(words).length <= MAX_LINE_BYTES;
+  if (options.length < 2 || options.length > MAX_OPTIONS || ![question, ...options].every(fits)) return undefined;
+  const event = !several && options.length === EVENT_OPTIONS && decodeEvent(control);
+  return { question, options, several: several === 1, ...(event && { event }) };
+}
+
+function decodeEvent(control: Uint8Array): PollEvent | undefined {
+  const value = findItem(control, Item.event, 12);
+  if (!value) return undefined;
+  const reader = new Reader(value);
+  const [high, start, minutes] = [reader.uint(2), reader.uint(6), reader.uint(4)];
+  return high > 0 || start > LATEST || minutes > MAX_EVENT_MINUTES ? undefined : { start, minutes };
+}
+
+/** The indexes of the options that a vote chooses. */
+export const optionsIn = (mask: number): number[] => [...Array(16).keys()].filter(option => mask & (1 << option));
+
+export const maskOf = (options: readonly number[]): number => options.reduce((mask, one) => mask | (1 << one), 0);
+
+/** Whether a poll has these options, and allows so many. */
+export const allows = ({ options, several }: Poll, chosen: readonly number[]): boolean =>
+  chosen.every(option => option in options) && (several || chosen.length <= 1);

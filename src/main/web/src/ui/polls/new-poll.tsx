@@ -1,0 +1,89 @@
+/** The forms for a new poll and a new event. */
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { clean } from '../../engine/protocol/names';
+import { MAX_EVENT_MINUTES, MAX_OPTIONS } from '../../engine/protocol/poll';
+import { LATEST } from '../../engine/protocol/records';
+import type { Poll } from '../../model';
+import { Field } from '../components/field';
+import { Form } from '../components/form';
+import { Card } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { SwitchRow } from '../components/switch';
+import { t } from '../shared/texts';
+import { eventAnswers } from './answers';
+
+/** So many characters fit into a line of a poll in any script. */
+const MAX_LENGTH = 200;
+
+interface Props {
+  onSend: (poll: Poll) => Promise<void>;
+  onClose: () => void;
+}
+
+export function NewPoll({ onSend, onClose }: Props): JSX.Element {
+  const [question, setQuestion] = useState('');
+  const [typed, setTyped] = useState<readonly string[]>(['', '']);
+  const [several, setSeveral] = useState(false);
+  // There is always a field for one more.
+  const fields = typed.every(Boolean) && typed.length < MAX_OPTIONS ? [...typed, ''] : typed;
+  const poll = { question: clean(question), options: fields.map(clean).filter(Boolean), several };
+  return (
+    <Sheet title={t('poll.new')} text={t('poll.new.text')} onClose={onClose}>
+      <Form
+        action={t('poll.send')}
+        disabled={!poll.question || poll.options.length < 2}
+        onSubmit={() => onSend(poll).then(onClose)}
+      >
+        <Field label={t('poll.question')} value={question} onInput={setQuestion} maxLength={MAX_LENGTH} autofocus />
+        {fields.map((value, index) => (
+          <Field
+            label={t('poll.option', { number: index + 1 })}
+            value={value}
+            maxLength={MAX_LENGTH}
+            enterkeyhint="next"
+            onInput={next => setTyped(fields.map((old, at) => (at === index ? next : old)))}
+            onKeyDown={event => value && goToNextField(event)}
+          />
+        ))}
+        <Card>
+          <SwitchRow label={t('poll.several')} checked={several} onChange={setSeveral} />
+        </Card>
+      </Form>
+    </Sheet>
+  );
+}
+
+/** Enter after an option must not send a poll that is half written: it cannot be edited. */
+function goToNextField(event: KeyboardEvent): void {
+  if (event.key !== 'Enter' || event.isComposing) return;
+  event.preventDefault();
+  (event.target as Element).closest('label')!.nextElementSibling!.querySelector('input')!.focus();
+}
+
+export function NewEvent({ onSend, onClose }: Props): JSX.Element {
+  const [title, setTitle] = useState('');
+  const [from, setFrom] = useState('');
+  const [to, setTo] = useState('');
+  // The fields have times without a zone, which are read as local ones.
+  const start = new Date(from).getTime();
+  const minutes = to ? Math.round((new Date(to).getTime() - start) / 60_000) : 0;
+  const hasWrongEnd = minutes < 0 || minutes > MAX_EVENT_MINUTES;
+  const poll = { question: clean(title), options: eventAnswers(), several: false, event: { start, minutes } };
+  return (
+    <Sheet title={t('event.new')} text={t('event.new.text')} onClose={onClose}>
+      <Form
+        action={t('event.send')}
+        disabled={!poll.question || !(start >= 0 && start <= LATEST && minutes >= 0) || hasWrongEnd}
+        onSubmit={() => onSend(poll).then(onClose)}
+      >
+        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LENGTH} autofocus />
+        <Field label={t('event.start')} type="datetime-local" value={from} onInput={setFrom} />
+        <Field label={t('event.end')} type="datetime-local" value={to} onInput={setTo} min={from} />
+        <p class="error-message alarm" role="status">
+          {hasWrongEnd && t('event.wrongEnd')}
+        </p>
+      </Form>
+    </Sheet>
+  );
+}

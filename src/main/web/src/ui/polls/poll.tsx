@@ -1,0 +1,108 @@
+/** The options of a poll or an event, in its bubble. */
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { clean } from '../../engine/protocol/names';
+import type { Message, Poll, PollEvent } from '../../model';
+import type { MessageContext } from '../chat/message-actions';
+import { canReact } from '../chat/read-only';
+import { Button } from '../components/button';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { showToast } from '../components/toast';
+import { describeProblem } from '../shared/descriptions';
+import { download } from '../shared/download';
+import { problemOf } from '../shared/errors';
+import { locale, t } from '../shared/texts';
+import { eventAnswers } from './answers';
+import { Voters } from './voters';
+
+interface Props {
+  context: MessageContext;
+  message: Message;
+  poll: Poll;
+  /** Only the controls of one message are stops for the Tab key. */
+  isTabbable: boolean;
+}
+
+/** In the reader's time zone. */
+function describeTime({ start, minutes }: PollEvent): string {
+  const isThisYear = new Date(start).getFullYear() === new Date().getFullYear();
+  const day = { weekday: 'short', day: 'numeric', month: 'short', year: isThisYear ? undefined : 'numeric' } as const;
+  const format = new Intl.DateTimeFormat(locale.value, { ...day, hour: 'numeric', minute: '2-digit' });
+  return format.formatRange(start, start + minutes * 60_000);
+}
+
+/** The words of an option cast a vote. Its number is a button of its own, which only shows the names. */
+export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.Element {
+  const { chat } = context;
+  const { question, several, event } = poll;
+  const { counts = [], people = 0, own: stored = [] } = message.votes ?? {};
+  // A second tap may come before the first is stored.
+  const [wanted, setWanted] = useState<readonly number[]>();
+  const own = wanted ?? stored;
+  const labels = event ? eventAnswers() : poll.options.map(clean);
+  const mayVote = canReact(context, message);
+  const tabIndex = isTabbable ? 0 : -1;
+
+  const toggle = (option: number): void => {
+    const others = several ? own.filter(one => one !== option) : [];
+    const next = own.includes(option) ? others : [...others, option];
+    setWanted(next);
+    void chat
+      .vote(message.id, next)
+      .catch(error => showToast(`${t('notSent.vote')} ${describeProblem(problemOf(error))}`))
+      .finally(() => setWanted(latest => (latest === next ? undefined : latest)));
+  };
+  const showVoters = (): void =>
+    present(close => <Voters chat={chat} message={message} question={question} labels={labels} onClose={close} />);
+  const saveEvent = (): void =>
+    void chat.calendarFile(message.id).then(
+      file => file && download(file, 'event.ics'),
+      error => showToast(describeProblem(problemOf(error))),
+    );
+
+  return (
+    <div class="poll" role="group" aria-label={question}>
+      <small>
+        <Icon name={event ? 'calendar' : 'poll'} inline />{' '}
+        {event ? describeTime(event) : t(several ? 'poll.chooseSeveral' : 'poll.chooseOne')}
+      </small>
+      {labels.map((label, option) => (
+        <div class="poll-option">
+          <label>
+            {/* Not a radio button: a second tap takes the vote back, and an arrow key must cast none. */}
+            <input
+              type="checkbox"
+              class={several ? 'checkbox' : 'radio'}
+              tabIndex={tabIndex}
+              disabled={!mayVote}
+              checked={own.includes(option)}
+              onChange={() => toggle(option)}
+            />
+            <span dir="auto">{label}</span>
+          </label>
+          <button
+            type="button"
+            tabIndex={-1}
+            aria-haspopup="dialog"
+            aria-label={t('poll.votesFor', { count: counts[option] ?? 0, option: label })}
+            onClick={showVoters}
+          >
+            {counts[option] ?? 0}
+          </button>
+          <i style={{ '--share': `${(100 * (counts[option] ?? 0)) / (people || 1)}%` }} />
+        </div>
+      ))}
+      <div class="button-pair">
+        <Button look="soft" compact tabIndex={tabIndex} aria-haspopup="dialog" onClick={showVoters}>
+          {t('poll.showVotes')}
+        </Button>
+        {event && (
+          <Button look="soft" compact tabIndex={tabIndex} onClick={saveEvent}>
+            {t('event.addToCalendar')}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}

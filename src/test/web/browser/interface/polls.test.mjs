@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { arrivingPoll, BOATS, FOOD, newEvent, newPoll, REGATTA } from '../screens/polls.mjs';
+import { chat, press, steps } from '../screens/steps.mjs';
+import { calls, visit } from './visit.mjs';
+
+const callsOf = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
+const option = (page, name, checked) => page.getByRole('checkbox', { name, checked });
+
+test('a tap on an option votes, and a tap on its number only shows the names', () =>
+  visit('', { phone: true }, async page => {
+    await steps(chat('Rowing club'), arrivingPoll('ada', BOATS, [2, 1, 0]))(page);
+    await page.getByRole('button', { name: /^2 votes for .The eight/ }).tap();
+    await page.getByRole('dialog', { name: '3 people voted' }).getByText('Jonas Weber').waitFor();
+    await page.keyboard.press('Escape');
+    assert.deepEqual(await callsOf(page, 'vote'), []);
+
+    await page.getByText('The eight', { exact: true }).tap();
+    await option(page, 'A double', false).tap();
+    await option(page, 'The eight', false).waitFor();
+    await option(page, 'A double', true).tap();
+    await arrivingPoll('ada', FOOD, [0, 0])(page);
+    await option(page, 'Cake', false).tap();
+    await option(page, 'Salad', false).tap();
+    await option(page, 'Cake', true).tap();
+    assert.deepEqual(await callsOf(page, 'vote'), ['vote 0', 'vote 1', 'vote ', 'vote 0', 'vote 0,1', 'vote 1']);
+  }));
+
+test('a poll with 1 000 votes draws only the names that are in view', () =>
+  visit('', {}, async page => {
+    await steps(chat('Rowing club'), arrivingPoll('ada', BOATS, [900, 100, 0]), press('Show votes'))(page);
+    const sheet = page.getByRole('dialog', { name: '1,000 people voted' });
+    await sheet.getByText('900 votes').waitFor();
+    assert.ok((await sheet.locator('.row').count()) < 100);
+  }));
+
+test('the forms send a poll without its empty options, and an event in the local time', () =>
+  visit('', { timezoneId: 'Europe/Berlin' }, async page => {
+    await steps(chat('Rowing club'), newPoll)(page);
+    await page.getByLabel('Question').fill(' Which  day? ');
+    await page.getByLabel(/Option.*1/).fill('Saturday');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('Sunday');
+    await page.getByLabel(/Option.*3/).waitFor();
+    await page.getByRole('switch', { name: 'Allow several answers' }).check();
+    await press('Send poll')(page);
+    await page.getByRole('group', { name: 'Which day?' }).getByText('Choose one or more').waitFor();
+
+    await newEvent(page);
+    await page.getByLabel('What and where').fill('Regatta');
+    await page.getByLabel('Starts').fill('2031-04-12T09:30');
+    await page.getByLabel('Ends').fill('2031-04-12T09:00');
+    await page.getByText('Choose an end within').waitFor();
+    await page.getByLabel('Ends').fill('2031-04-12T14:00');
+    await press('Send event')(page);
+    await page.getByRole('group', { name: 'Regatta' }).waitFor();
+    assert.deepEqual(
+      (await callsOf(page, 'poll')).map(call => JSON.parse(call.slice('poll '.length))),
+      [
+        { question: 'Which day?', options: ['Saturday', 'Sunday'], several: true },
+        { ...REGATTA, question: 'Regatta', options: ['Yes', 'Maybe', 'No'] },
+      ],
+    );
+  }));
+
+test('an event has the language and the time zone of its reader', () =>
+  visit('', { timezoneId: 'America/New_York' }, async page => {
+    await steps(chat('Rowing club'), arrivingPoll('ken', REGATTA, [0, 0, 0]))(page);
+    const text = await page.getByRole('group', { name: REGATTA.question }).textContent();
+    assert.match(text, /Sat.*12.*2031.*3:30.*8:00.*Yes0Maybe0No0/s);
+  }));

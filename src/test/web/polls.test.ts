@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { calendarOf } from 'engine/features/polls/calendar';
+import ICAL from 'ical.js';
+import type { Chat, Message, Poll } from 'model';
+import { addressOf, closeAll, connected, dialog, openGroup, person, restored, rowOf, say } from './people';
+import { idle, until } from './wait.mjs';
+
+after(closeAll);
+
+const DAYS: Poll = { question: 'Which day?', options: ['Saturday', 'Sunday'], several: false };
+const START = Date.UTC(2027, 0, 9, 8, 30);
+
+const pollIn = (chat: Chat): Message | undefined => chat.messages.value.find(({ votes }) => votes);
+const counted = (chat: Chat, counts: string) =>
+  until(() => pollIn(chat)?.votes?.counts.join() === counts, `the counts ${counts}`);
+
+function eventIn(file: string) {
+  const [event, ...others] = new ICAL.Component(ICAL.parse(file)).getAllSubcomponents();
+  assert.deepEqual([others, event!.getAllSubcomponents()], [[], []]);
+  return event!;
+}
+
+test('the readers of an announcement group vote, see the names, and count no longer when they are out', async () => {
+  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('channel', 'News', [addressOf(ben), addressOf(cem)]);
+  const [atAda, atBen, atCem] = await Promise.all([openGroup(ada, id), openGroup(ben, id), openGroup(cem, id)]);
+  await Promise.all([ben.people.accept(id), cem.people.accept(id)]);
+
+  // The poll may still be in the outbox.
+  await atAda.vote(await atAda.send({ text: '', poll: DAYS }), [0]);
+  await Promise.all([counted(atBen, '1,0'), counted(atCem, '1,0')]);
+  await atBen.vote(pollIn(atBen)!.id, [0]);
+  await atBen.vote(pollIn(atBen)!.id, [1]);
+  await atCem.vote(pollIn(atCem)!.id, [1]);
+  await Promise.all([atAda, atBen, atCem].map(chat => counted(chat, '1,2')));
+
+  assert.deepEqual(pollIn(atBen)!.votes, { counts: [1, 2], own: [1], people: 3 });
+  assert.deepEqual([rowOf(ada, id)!.unread, rowOf(ben, id)!.unread], [0, 1]);
+  assert.equal(atAda.can(pollIn(atAda)!).edit, false);
+  await assert.rejects(atBen.vote(pollIn(atBen)!.id, [0, 1]), /refused/);
+  const voters = (await atBen.voters(pollIn(atBen)!.id))!;
+  const names = () => voters.value.map(people => people.map(({ name }) => name).sort()).join(' / ');
+  await until(() => names() === 'Ada / Ben,Cem', 'the names');
+
+  await ada.groups.remove(id, addressOf(cem));
+  await counted(atBen, '1,1');
+  await atBen.vote(pollIn(atBen)!.id, []);
+  await counted(atAda, '1,0');
+  const laptop = await restored(ada);
+  await connected(laptop);
+  await counted(await openGroup(laptop, id), '1,0');
+});
+
+test('an event has one calendar entry for everybody, and a forwarded one begins without votes', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
+  const poll = { ...DAYS, options: ['Ja', 'Vielleicht', 'Nein'], event: { start: START, minutes: 90 } };
+  await atAda.send({ text: '', poll });
+  await say(atAda);
+  await counted(atBen, '0,0,0');
+  await atBen.vote(pollIn(atBen)!.id, [0]);
+  await counted(atAda, '1,0,0');
+
+  const fileAt = async (chat: Chat) => (await chat.calendarFile(pollIn(chat)!.id))!.text();
+  assert.equal(await fileAt(atAda), await fileAt(atBen));
+  const event = new ICAL.Event(eventIn(await fileAt(atAda)));
+  assert.deepEqual(
+    [event.uid, event.summary, event.startDate.toUnixTime() * 1000, event.duration.toSeconds()],
+    [pollIn(atBen)!.id, 'Which day?', START, 90 * 60],
+  );
+
+  await atBen.forward(pollIn(atBen)!.id, [await ben.people.dialog(addressOf(ben))]);
+  await idle(ben);
+  const notes = await dialog(ben, ben);
+  await counted(notes, '0,0,0');
+  const { content } = pollIn(notes)!;
+  assert.deepEqual(content.type === 'text' && [content.poll, content.forwarded], [poll, true]);
+});
+
+test('no title adds anything to a calendar file, or breaks its lines', () => {
+  const titles = [
+    ['Row; eat, \\n sleep: "all"\\', 'Row; eat, \\n sleep: "all"\\'],
+    ['x\r\nEND:VEVENT\r\nBEGIN:VEVENT\rURL:https://evil.example', 'x END:VEVENT BEGIN:VEVENT URL:https://evil.example'],
+    ['a\u0000b\u2028ATTACH:c\u0085\u202ed', 'a b ATTACH:c d'],
+    ['ü🚣 '.repeat(80), 'ü🚣 '.repeat(80).trim()],
+  ] as const;
+  for (const [title, summary] of titles) {
+    const file = calendarOf('ab'.repeat(32), START, title, { start: 2 ** 47 - 1, minutes: 0 });
+
+    const event = eventIn(Buffer.from(file).toString());
+    assert.deepEqual(
+      event.getAllProperties().map(({ name }) => name),
+      ['uid', 'dtstamp', 'dtstart', 'summary'],
+    );
+    assert.equal(event.getFirstPropertyValue('summary'), summary);
+    assert.equal(String(event.getFirstPropertyValue('dtstart')), '6429-10-17T02:45:55Z');
+    assert.ok(file.split('\r\n').every(line => Buffer.byteLength(line) <= 75 && !/\p{Cc}/u.test(line)));
+  }
+});
