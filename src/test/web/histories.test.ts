@@ -22,10 +22,11 @@ const count = (what: string, more: number) => totals.set(what, (totals.get(what)
 for (const seed of SEEDS)
   test(`history ${seed} (nodes: ${nodesOf(seed)}) comes to its end`, async () => {
     try {
-      const { texts, changes, votes, deliveries, losses, exceptions } = await runHistory(seed, ROUNDS);
+      const { texts, changes, votes, pins, deliveries, losses, exceptions } = await runHistory(seed, ROUNDS);
       count('texts', texts);
       count('edits, reactions and deletes', changes);
       count('votes', votes);
+      count('pins', pins);
       count('texts on devices', deliveries);
       count('restores and lost disks', losses);
       exceptions.forEach((names, excuse) => count(`texts with the exception "${excuse}"`, names.size));

@@ -248,3 +248,14 @@ test('a member carries on a closed group whose admin is out, and a new account c
   const ticked = await juno.groups.recreate(id, [], [addressOf(newLou)]);
   await hasMembers(await openGroup(juno, ticked), juno, kai, newLou);
 });
+
+test('an admin describes a listed group and pins in it, and who joins later sees both', async () => {
+  const chat = await openGroup(ada, general);
+  await say(chat, 'The door code is 1234');
+  await chat.pin(chat.messages.value[texts(chat).indexOf('The door code is 1234')]!.id, true);
+  await ada.groups.setDescription(general, 'For everybody');
+
+  const joined = await openGroup(await colleague('Pia'), general);
+  await until(() => joined.pins.value[0]?.text === 'The door code is 1234', 'the pin');
+  assert.equal(joined.description.value, 'For everybody');
+});

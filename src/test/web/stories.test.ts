@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { concat, hex, uint, unhex } from 'engine/base/bytes';
+import { concat, hex, uint, unhex, utf8 } from 'engine/base/bytes';
 import {
   type Content,
   decodeContent,
@@ -70,7 +70,14 @@ const postedOf = (message: any): Posted => ({
   receivedAt: message.received ?? message.ts,
 });
 
-const opOf = ({ name, author, op, target, role = 'member', ts, prev, timer }: any, kind: Op['kind']): Op => ({
+/** The value of a term, which a story may also give as bytes. */
+const termOf = (value: any, encode: (value: any) => Uint8Array): Uint8Array | undefined =>
+  value === undefined ? undefined : value.hex ? unhex(value.hex.repeat(value.times)) : encode(value);
+
+const opOf = (
+  { name, author, op, target, role = 'member', ts, prev, timer, description, pins }: any,
+  kind: Op['kind'],
+): Op => ({
   ...{ op, role, kind, ts },
   op_id: hex(hash(name)),
   author: users[author],
@@ -79,6 +86,8 @@ const opOf = ({ name, author, op, target, role = 'member', ts, prev, timer }: an
   prev: prev.map((one: string) => hex(hash(one))),
   terms: writeTerms({
     timer: timer === undefined ? undefined : uint(timer, 4),
+    description: termOf(description, utf8),
+    pins: termOf(pins, all => concat(...all.flatMap(([id, ts]: number[]) => [uint(id!, 32), uint(ts!, 8)]))),
     responses: kind === 'channel' && op === 'create' ? new Uint8Array() : undefined,
   }),
 });
@@ -154,13 +163,15 @@ function outcome(story: any, order: any[], pause: number): object {
   return {
     view: chatView(messages, facts, story.now).map(describe),
     timer: facts.group?.timer ?? dialogTimer(counting, story.now),
+    description: facts.group?.description ?? '',
+    pins: facts.group?.pins.map(({ id }) => numberOf(id)) ?? [],
     erased: [...gone].sort((a, b) => a - b),
   };
 }
 
 for (const story of file.stories) {
   test(`in every order, also on a device that erases: ${story.name}`, () => {
-    const { view, timer = 0, erased = [], can = {}, now } = story;
+    const { view, timer = 0, description = '', pins = [], erased = [], can = {}, now } = story;
     const facts = factsOf(story);
     const messages: Posted[] = story.messages.map(postedOf);
 
@@ -169,7 +180,7 @@ for (const story of file.stories) {
       assert.deepEqual(chatView(unerased, facts, now).map(describe), view);
       // All at once at the end, and spread over the time until then.
       for (const pause of [0, Math.floor(now / order.length)])
-        assert.deepEqual(outcome(story, order, pause), { view, timer, erased });
+        assert.deepEqual(outcome(story, order, pause), { view, timer, description, pins, erased });
     }
     for (const row of chatView(messages, facts, now).filter(({ message }) => numberOf(message.id)! in can)) {
       const allowed = Object.entries(actionsOn(row.message, row.view, facts)).filter(([, may]) => may);

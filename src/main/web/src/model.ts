@@ -478,6 +478,13 @@ export interface Chat {
   /** A window of at most 300 messages, oldest first. */
   readonly messages: ReadonlySignal<readonly Message[]>;
   readonly members: ReadonlySignal<readonly Member[]>;
+  /** Of a group; empty if it has none. */
+  readonly description: ReadonlySignal<string>;
+  /**
+   * The pinned messages of a group, the newest pin first, without those that are gone or unreadable. One without an
+   * author is not on this device yet: `showQuoted` fetches it.
+   */
+  readonly pins: ReadonlySignal<readonly Quote[]>;
   /** The members whose new account the user, as an admin, can put in the place of the old one. */
   readonly replacements: ReadonlySignal<readonly Replacement[]>;
   /**
@@ -556,6 +563,8 @@ export interface Chat {
   delete(messages: readonly MessageId[]): Promise<void>;
   /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
   forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
+  /** Pins a sent message for everybody, or unpins it. It needs an admin and a node. A sixth pin replaces the oldest. */
+  pin(message: MessageId, isPinned: boolean): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
   setTimer(seconds: number): Promise<void>;
   /** The latest change that could not be sent and was taken back, until `dismissRefused`. */
@@ -797,6 +806,8 @@ export type Content =
       readonly whom?: Person;
     }
   | { readonly type: 'title'; readonly title: string }
+  /** The author has changed the group's description, or its pinned messages. */
+  | { readonly type: 'description' | 'pins' }
   /** The author has changed or removed the group's picture. */
   | { readonly type: 'picture'; readonly removed: boolean }
   /** The author has a new account. In a group, `addedBy` has put it in the place of the old one. */
@@ -1049,6 +1060,8 @@ export interface Groups {
    */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
   rename(chat: ChatId, title: string): Promise<void>;
+  /** At most 500 bytes; an empty one removes it. It is not encrypted. */
+  setDescription(chat: ChatId, text: string): Promise<void>;
   /** Decides whether new members see the messages that were written while this was on. */
   setHistory(chat: ChatId, isOn: boolean): Promise<void>;
   /** As `Account.setPicture`. */

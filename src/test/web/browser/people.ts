@@ -29,6 +29,9 @@ export interface Scene {
   readonly conversation: Conversation;
   readonly messages: readonly Message[];
   readonly members: readonly Member[];
+  readonly description?: string;
+  /** The ids of the pinned messages. One that is not among the messages is still on the node. */
+  readonly pinned?: readonly string[];
 }
 
 let written = 0;

@@ -17,6 +17,7 @@ import {
   type People,
   type Period,
   type Person,
+  type Quote,
   type Problem,
   type Groups,
   Refusal,
@@ -111,6 +112,14 @@ function findMessages(scenes: readonly Scene[], text: string, filter: SearchFilt
   return { text, filter, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], people: [], messages };
 }
 
+const pinsIn = ({ pinned = [], messages }: Scene): readonly Quote[] =>
+  pinned.map(id => {
+    const { author, content } = messages.find(one => one.id === id) ?? {};
+    return author && content?.type === 'text'
+      ? { id, author, text: content.text, files: content.files }
+      : { id, text: '' };
+  });
+
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
   known.push(...club(Date.now()));
@@ -150,6 +159,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       conversation: Signal<Conversation>;
       later: Signal<boolean>;
       members: Signal<readonly Member[]>;
+      description: Signal<string>;
+      pins: Signal<readonly Quote[]>;
     }
   >();
   const calls: string[] = [];
@@ -185,6 +196,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       }
       shown.conversation.value = next.conversation;
       shown.members.value = next.members;
+      shown.description.value = next.description ?? '';
+      shown.pins.value = pinsIn(next);
     }
     list();
   };
@@ -249,7 +262,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
 
   /** Like the engine, it shows a chat first with only its events and its outbox, and then reads the messages. */
   const open = async (id: string): Promise<void> => {
-    const { conversation, messages, members } = scenes.get(id)!;
+    const { conversation, messages, members, description = '' } = scenes.get(id)!;
     const later = signal(false);
     const earlier = signal<'more' | 'loading' | 'end'>('loading');
     const shown = {
@@ -258,6 +271,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       conversation: signal(conversation),
       later,
       members: signal(members),
+      description: signal(description),
+      pins: signal(pinsIn(scenes.get(id)!)),
     };
     windows.set(id, shown);
     const move = async (from: number, to: number): Promise<void> => {
@@ -300,6 +315,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         if (!scenes.get(id)!.messages.some(one => one.id === which)) return 'gone';
         await chat.show(which);
         return 'shown';
+      },
+      pin: async (which, isPinned) => {
+        const old = scenes.get(id)!;
+        const others = (old.pinned ?? []).filter(one => one !== which);
+        put({ ...old, pinned: isPinned ? [which, ...others].slice(0, 5) : others });
       },
       showMention: async () => {
         const { messages: all, conversation: about } = scenes.get(id)!;
@@ -564,6 +584,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       append(id, message(mara, Date.now(), { type: 'history', isOn }), 0);
     },
     rename: async (id, title) => change(id, { title }),
+    setDescription: async (id, description) => put({ ...scenes.get(id)!, description }),
     leave: async id => change(id, { role: undefined }),
     recreate: async (id, without, also = []) => (called('recreate', without.length, ...also), id),
   };

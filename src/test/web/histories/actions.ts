@@ -105,6 +105,15 @@ export const ACTIONS: Table<Step> = {
     inChat(async (device, room) => (room.admin ?? device.person) === device.person && deeds.switchTimer(device, room)),
   ],
   rename: [3, asAdmin((device, room) => deeds.rename(device, room))],
+  pin: [
+    6,
+    asAdmin((device, room, _, dice) => {
+      const texts = [...device.world.record.texts.values()].filter(text => text.room === room);
+      const isPinned = !dice.oneIn(3);
+      const text = dice.pick(isPinned ? texts.slice(-6) : texts.filter(({ pins }) => pins.length > 0));
+      return text && deeds.pin(device, text, isPinned);
+    }),
+  ],
   add: [
     6,
     asAdmin((device, room, members, dice) => {

@@ -16,6 +16,9 @@ export interface Shown extends Omit<Message, 'author' | 'encrypted' | 'votes'> {
 export const nameIn = ({ content }: Pick<Message, 'content'>): string | undefined =>
   content.type === 'text' ? content.text.split(' ')[0] : undefined;
 
+export const isSent = ({ delivery }: { delivery?: { state: string; change?: string } }): boolean =>
+  delivery?.change !== undefined || !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
+
 /** A row in the list of chats. */
 export type Row = Pick<Conversation, 'title' | 'role' | 'unread' | 'unreadCapped'> & {
   readonly last?: Pick<Message, 'content'> | undefined;
@@ -37,6 +40,7 @@ export interface OpenChat {
   edit(id: MessageId, text: string): Promise<unknown>;
   react(id: MessageId, emoji: string): Promise<unknown>;
   delete(id: MessageId): Promise<unknown>;
+  pin(id: MessageId, isPinned: boolean): Promise<unknown>;
   setTimer(seconds: number): Promise<unknown>;
 }
 
@@ -47,6 +51,7 @@ export interface WholeChat {
   readonly members: readonly Address[];
   /** Oldest first. */
   readonly messages: readonly Shown[];
+  readonly pins: readonly MessageId[];
   /** Texts that were not sent, of which the user was told outside of the chat. */
   readonly refused?: readonly Shown[];
   /** The content of each message's file, or why there is none. */

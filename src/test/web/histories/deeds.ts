@@ -2,7 +2,7 @@
 import { optionsIn, pollText } from 'engine/protocol/poll';
 import type { Address } from 'model';
 import type { Node } from '../nodes.mjs';
-import { type App, nameIn, type OpenChat, type Shown } from './app';
+import { type App, isSent, nameIn, type OpenChat, type Shown } from './app';
 import { MINUTE } from './clock';
 import { Device, type Kind } from './device';
 import type { Deed, Person, Room, Text } from './record';
@@ -77,7 +77,7 @@ export async function write(
   const poll = more.isPoll && { question: `${name} poll`, options: [...'abcdef'], several: true };
   const text: Text = {
     ...deedIn(device, room, chat),
-    ...{ room, name, edits: [], reactions: [], votes: [], deletes: [], stamps: new Set() },
+    ...{ room, name, edits: [], reactions: [], votes: [], deletes: [], pins: [], stamps: new Set() },
     words: poll ? pollText(poll) : name,
     isPoll: Boolean(poll),
     replyTo: quoted && more.replyTo,
@@ -146,6 +146,16 @@ export async function erase(device: Device, text: Text): Promise<void> {
   const deed = deedIn(device, text.room, found.chat);
   text.deletes.push(deed);
   await attempt(deed, `deletes ${text.name}`, found.about, () => found.chat.delete(found.message.id));
+}
+
+export async function pin(device: Device, text: Text, isPinned: boolean): Promise<void> {
+  const found = await offered(device, text, 'react');
+  if (!found || !isSent(found.message)) return;
+  const deed = { ...deedOf(device), isPinned };
+  text.pins.push(deed);
+  await attempt(deed, `${isPinned ? 'pins' : 'unpins'} ${text.name}`, found.about, () =>
+    found.chat.pin(found.message.id, isPinned),
+  );
 }
 
 export async function switchTimer(device: Device, room: Room): Promise<void> {

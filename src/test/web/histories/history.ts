@@ -59,5 +59,13 @@ export const runHistory = (seed: number, rounds: number) =>
     const texts = [...world.record.texts.values()];
     const changes = texts.flatMap(({ edits, reactions, deletes }) => [...edits, ...reactions, ...deletes]);
     const votes = texts.flatMap(text => text.votes).length;
-    return { ...verdict, texts: texts.length, changes: changes.length, votes, losses: world.record.losses.length };
+    const pins = texts.flatMap(text => text.pins).length;
+    return {
+      ...verdict,
+      texts: texts.length,
+      changes: changes.length,
+      votes,
+      pins,
+      losses: world.record.losses.length,
+    };
   });

@@ -130,6 +130,7 @@ export class JavaClient extends App {
       edit: (id, text) => this.ask('edit', { chat, id, text }),
       react: (id, emoji) => this.ask('react', { chat, id, emoji }),
       delete: id => this.ask('delete', { chat, id }),
+      pin: (id, isPinned) => this.ask(isPinned ? 'pin' : 'unpin', { chat, id }),
       setTimer: seconds => this.ask('setTimer', { chat, seconds }),
     };
   }

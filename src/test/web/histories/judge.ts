@@ -30,7 +30,7 @@ const headOf = ({ kind, device, room, what }: Finding): string =>
 /** The steps that concern a finding: faults of the nodes and of the devices in question, the chat's ops, the text. */
 function storyOf({ story, record }: World, finding: Finding): string {
   const { device, room, text } = finding;
-  const deeds = text ? [text, ...text.edits, ...text.reactions, ...text.votes, ...text.deletes] : [];
+  const deeds = text ? [text, ...text.edits, ...text.reactions, ...text.votes, ...text.deletes, ...text.pins] : [];
   const devices = [device, ...deeds.map(deed => deed.device)];
   const since = text?.round ?? record.round;
   const lines = story.filter(one => {

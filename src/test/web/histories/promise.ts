@@ -1,4 +1,5 @@
 /** What the promise says about the messages of one chat: who must see what, who must not, and its exceptions. */
+import { isSent } from './app';
 import { MINUTE } from './clock';
 import { TIMER_MS } from './deeds';
 import type { Chronicle, Deed, Person, Room, Standing, Text, Update } from './record';
@@ -14,9 +15,6 @@ export type Excuse =
   | 'the nodes have lost it, and its author is out'
   | 'the nodes have lost its file, and Java keeps no copy'
   | 'its writer did not know of the reader';
-
-export const isSent = ({ delivery }: { delivery?: { state: string; change?: string } }): boolean =>
-  delivery?.change !== undefined || !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
 
 export class Promised {
   private readonly record: Chronicle;

@@ -61,6 +61,7 @@ export interface Text extends Deed {
   readonly reactions: Update[];
   readonly votes: Update[];
   readonly deletes: Deed[];
+  readonly pins: (Deed & { readonly isPinned: boolean })[];
   /** The times that devices show for it. A text that was sent twice has two. */
   readonly stamps: Set<Time>;
   /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */

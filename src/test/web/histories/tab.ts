@@ -108,6 +108,7 @@ export class Tab extends App {
       edit: (id, text) => chat.edit(id, { text }),
       react: (id, emoji) => chat.react(id, emoji),
       delete: id => chat.delete([id]),
+      pin: (id, isPinned) => chat.pin(id, isPinned),
       setTimer: seconds => chat.setTimer(seconds),
     };
   }
@@ -151,8 +152,11 @@ export class Tab extends App {
       await this.finish(chat.showEarlier());
     }
     const members = chat.members.value.map(({ person }) => person.address);
+    // A pinned message outside the window is read from the disk when somebody asks for it.
+    if (chat.pins.value.some(({ author }) => !author)) await this.device.world.clock.quiet();
+    const pins = chat.pins.value.flatMap(({ id, author }) => (author ? id : []));
     parley.close();
-    return { row, members, messages, files };
+    return { row, members, messages, pins, files };
   }
 
   async markRead(id: ChatId): Promise<void> {

@@ -1,10 +1,10 @@
 /** Compares what each device shows with what was promised. */
 import { inspect } from 'node:util';
-import { nameIn, type Shown } from './app';
+import { isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './deeds';
 import type { Device } from './device';
-import { type Excuse, isSent, possibleValues, Promised } from './promise';
+import { type Excuse, possibleValues, Promised } from './promise';
 import type { Deed, Person, Room, Text } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
@@ -92,6 +92,7 @@ class RoomVerdict {
       for (const view of this.views) this.checkCopies(text, view);
       for (const view of ofMembers) this.checkText(text, view);
       this.checkAgreement(text, ofMembers);
+      this.checkPin(text, ofMembers);
     }
     for (const view of ofMembers) {
       this.checkPlaceholders(view);
@@ -212,6 +213,21 @@ class RoomVerdict {
       if (excuse) this.except(excuse, text);
       else this.find('different', view, `it shows "${face}", but ${model!.view.device.name} "${model!.face}"`, text);
     }
+  }
+
+  /** All who show a text agree on whether it is pinned. If one device has made all pins of this round, its last holds. */
+  private checkPin(text: Text, views: readonly View[]): void {
+    const recent = this.texts.flatMap(({ pins }) => pins).filter(({ round }) => round === this.world.record.round);
+    const last = text.pins.at(-1);
+    const isSure =
+      last?.done &&
+      recent.includes(last) &&
+      recent.every(one => one === last || (one.done && one.device === last.device && one.time < last.time));
+    const showing = views.filter(view => view.texts.get(text.name)?.some(isSent));
+    const mayBePinned = text.pins.some(({ isPinned }) => isPinned);
+    const expected = isSure ? last.isPinned : mayBePinned && showing[0]?.pins.has(text.name);
+    for (const view of showing.filter(({ pins }) => pins.has(text.name) !== expected))
+      this.find('different', view, `${text.name} is ${expected ? 'not ' : ''}pinned`, text);
   }
 
   /** A line in the place of a text needs a text that explains it. */

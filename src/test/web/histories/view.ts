@@ -14,18 +14,28 @@ export interface View {
   readonly messages: readonly Shown[];
   /** The messages that show each text, by its name. */
   readonly texts: ReadonlyMap<string, readonly Shown[]>;
+  /** The names of the pinned texts. */
+  readonly pins: ReadonlySet<string>;
   /** The content of each text's file, or why there is none. */
   readonly files: ReadonlyMap<string, string>;
 }
 
 export async function viewOf(device: Device, room: Room): Promise<View> {
   const [texts, files] = [new Map<string, Shown[]>(), new Map<string, string>()];
-  if (!device.rowOf(room)) return { device, room, members: [], messages: [], texts, files };
-  const { row, members, messages, refused = [], files: filesById } = await device.app.scrollThrough(room.id);
+  if (!device.rowOf(room)) return { device, room, members: [], messages: [], texts, pins: new Set(), files };
+  const {
+    row,
+    members,
+    messages,
+    pins: pinned,
+    refused = [],
+    files: filesById,
+  } = await device.app.scrollThrough(room.id);
   for (const message of [...messages, ...refused]) {
     const [name, file] = [nameIn(message), filesById[message.id]];
     if (name) texts.set(name, [...(texts.get(name) ?? []), message]);
     if (name && file !== undefined) files.set(name, file);
   }
-  return { device, room, row, members: [...members].sort(), messages, texts, files };
+  const pins = new Set(messages.flatMap(message => (pinned.includes(message.id) && nameIn(message)) || []));
+  return { device, room, row, members: [...members].sort(), messages, texts, pins, files };
 }

@@ -116,6 +116,7 @@ export async function openParley(
       remove: async (...args) => (await groups()).remove(...args),
       undo: async (...args) => (await groups()).undo(...args),
       rename: async (...args) => (await groups()).rename(...args),
+      setDescription: async (...args) => (await groups()).setDescription(...args),
       setHistory: async (...args) => (await groups()).setHistory(...args),
       setPicture: async (...args) => (await groups()).setPicture(...args),
       leave: async (...args) => (await groups()).leave(...args),

@@ -13,6 +13,7 @@ import lost from './lost.mjs';
 import media from './media.mjs';
 import notifications from './notifications.mjs';
 import operator from './operator.mjs';
+import pins from './pins.mjs';
 import polls from './polls.mjs';
 import profile from './profile.mjs';
 import settings from './settings.mjs';
@@ -39,6 +40,7 @@ const AREAS = {
   lost,
   failure,
   polls,
+  pins,
 };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */

@@ -252,6 +252,17 @@ public final class GroupClient {
     return retitle(chat, same -> same.withTitle(title));
   }
 
+  /**
+   * Changes the description; an empty one removes it. It is not encrypted, and nodes keep it for
+   * ever.
+   *
+   * @return fails with {@link Malformed} if it has more than 500 bytes of UTF-8
+   */
+  public Future<Receipt> setDescription(Hash chat, String description) {
+    return Future.succeededFuture(description)
+        .compose(text -> sender.send(chat, Change.configure(GroupInfo.termsOf(text))));
+  }
+
   /** Sets the time after which new messages disappear, in whole seconds; zero for never. */
   public Future<Receipt> setTimer(Hash chat, Duration timer) {
     return retitle(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The state of a group, computed from its ops. It is a pure function of the set of ops, so all
@@ -66,18 +67,35 @@ public record GroupState(
   }
 
   private long setting(Term term, Collection<MemberOp> ops) {
-    if (ops.stream().noneMatch(op -> op.terms().has(term))) {
-      return 0;
+    return youngest(
+            ops,
+            op ->
+                (op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE)
+                        && op.terms().has(term)
+                    ? Optional.of(op.terms().number(term).orElseThrow())
+                    : Optional.<Long>empty())
+        .orElse(0L);
+  }
+
+  /** The value of the youngest op that counts and has one. */
+  public <T> Optional<T> youngest(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
+    Map<Hash, T> values = new HashMap<>();
+    for (MemberOp op : ops) {
+      if (counting.contains(op.key())) {
+        read.apply(op).ifPresent(value -> values.put(op.key(), value));
+      }
+    }
+    if (values.size() <= 1) {
+      return values.values().stream().findAny();
     }
     GroupGraph graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
     for (int i = graph.size() - 1; i >= 0; i--) {
-      GroupOp op = graph.op(i);
-      boolean hasTitle = op.isCreate() || op.type() == OpType.SET_TITLE;
-      if (hasTitle && counting.contains(op.id()) && op.terms().has(term)) {
-        return op.terms().number(term).orElseThrow();
+      T value = values.get(graph.op(i).id());
+      if (value != null) {
+        return Optional.of(value);
       }
     }
-    return 0;
+    return Optional.empty();
   }
 
   /** The group as people see it: the node that has created a listed group is no member of it. */

@@ -44,6 +44,10 @@ public enum Term {
   /** Of a configure: the listed groups that clients join without being asked. */
   EVERYONE(21, Hash.LENGTH),
 
+  // Of a configure in a group.
+  DESCRIPTION(22, 1),
+  PINS(23, Hash.LENGTH + Long.BYTES),
+
   /** Of a purge: message ids. */
   RECORDS(32, Hash.LENGTH),
   /** Of a purge: chat ids. */

@@ -161,6 +161,20 @@ public final class ChatClient {
     return single(() -> delegate.setTimer(chat, timer));
   }
 
+  /** Pins a message of a group for all its members. */
+  public Single<Receipt> pin(Hash group, Hash id) {
+    return single(() -> delegate.pin(group, id));
+  }
+
+  public Single<Receipt> unpin(Hash group, Hash id) {
+    return single(() -> delegate.unpin(group, id));
+  }
+
+  /** The pinned messages of a group, the newest pin first. */
+  public Single<List<ChatMessage>> pinned(Hash group) {
+    return single(() -> delegate.pinned(group));
+  }
+
   /** Sets whether new members of a group or channel see earlier messages. */
   public Single<Receipt> setHistory(Hash group, boolean isOn) {
     return single(() -> delegate.setHistory(group, isOn));

@@ -114,6 +114,11 @@ public final class GroupClient {
     return single(() -> delegate.create(kind, title, members, history));
   }
 
+  /** Changes the description; an empty one removes it. It is not encrypted. */
+  public Single<Receipt> setDescription(Hash chat, String description) {
+    return single(() -> delegate.setDescription(chat, description));
+  }
+
   /** Sets whether new members see earlier messages. */
   public Single<Receipt> setHistory(Hash chat, boolean isOn) {
     return single(() -> delegate.setHistory(chat, isOn));

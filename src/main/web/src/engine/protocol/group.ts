@@ -1,5 +1,6 @@
 /** The state of a group, and questions about it. `rules/resolve.ts` computes it from the ops. */
 import type { Address, Role } from '../../model';
+import type { Pin } from './group-info';
 import type { OpFields, OpRole } from './records';
 
 export interface Op extends OpFields {
@@ -39,6 +40,9 @@ export interface GroupState {
   readonly timer: number;
   /** Whether new members see earlier messages. */
   readonly history: boolean;
+  readonly description: string;
+  /** The newest first. */
+  readonly pins: readonly Pin[];
   /** Whether all members may react. Only some channels don't allow it. */
   readonly takesResponses: boolean;
   /** Whether a node has created it for all people of its network. That node is not among the memberships. */

@@ -23,6 +23,8 @@ export const Term = {
   quota: 18,
   largestFile: 19,
   everyone: 21,
+  description: 22,
+  pins: 23,
   records: 32,
   chats: 33,
   authors: 34,

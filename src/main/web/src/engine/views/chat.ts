@@ -30,10 +30,20 @@ import { actionsOn } from '../protocol/conversation/actions';
 import { NO_REACTIONS } from '../protocol/conversation/reactions';
 import { orderAfter, orderOf } from '../protocol/cursors';
 import { attachmentOf } from '../protocol/files/item';
+import type { Pin } from '../protocol/group-info';
 import { pollText } from '../protocol/poll';
 import { compareHlc, laterHlc, timeOf } from '../protocol/records';
 import type { WireReading } from '../protocol/wire';
-import { backInList, isHeld, isShown, isUnread, isVisible, unreadAfter, unreadOf } from '../store/chat-state';
+import {
+  backInList,
+  IN_TRANSIT_MS,
+  isHeld,
+  isShown,
+  isUnread,
+  isVisible,
+  unreadAfter,
+  unreadOf,
+} from '../store/chat-state';
 import { missingPeriods } from '../store/coverage';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -45,7 +55,7 @@ import type { Written } from '../store/store';
 import type { Audiences } from '../sync/e2ee/audiences';
 import { type Chats, withReadings } from '../sync/chats';
 import type { History } from '../sync/history';
-import { withShown } from '../sync/history-state';
+import { floorOf, isComplete, withShown } from '../sync/history-state';
 import { changesOf, discard } from '../sync/outbox';
 import type { People } from '../sync/people';
 import { copiesOf } from '../sync/replication';
@@ -95,6 +105,7 @@ const missingBefore = ({ id, author, own, time }: Message): Message => ({
 export class ChatView implements Chat {
   readonly conversation: ReadonlySignal<Conversation>;
   readonly members: ReadonlySignal<readonly Member[]>;
+  readonly description: Chat['description'];
   readonly replacements: Chat['replacements'];
   readonly withoutAdmin: Chat['withoutAdmin'];
   readonly found: Chat['found'];
@@ -155,7 +166,8 @@ export class ChatView implements Chat {
       ) ?? this.renaming(stored)
     ).filter(
       ({ author, content, time }) =>
-        time > deletedAt && (!['title', 'picture'].includes(content.type) || !this.isHidden(author.address)),
+        time > deletedAt &&
+        (!['title', 'picture', 'description', 'pins'].includes(content.type) || !this.isHidden(author.address)),
     );
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
@@ -167,6 +179,13 @@ export class ChatView implements Chat {
     const all = lines.length > 0 ? [...past, ...lines].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
+
+  readonly pins = computed<readonly Quote[]>(() =>
+    (this.parts.group?.pins.value ?? []).flatMap(pin => {
+      const quote = this.quote(pin.id);
+      return quote.author || (!quote.unavailable && this.mayStillCome(pin)) ? quote : [];
+    }),
+  );
 
   readonly unseen = computedList(() =>
     [...(this.chats.get(this.id)!.late ?? [])].sort((a, b) => compareHlc(a.hlc, b.hlc)).map(({ id }) => id),
@@ -194,6 +213,7 @@ export class ChatView implements Chat {
     this.conversation = parts.conversation;
     this.found = parts.finder.found;
     this.members = parts.group?.members ?? signal([]);
+    this.description = parts.group?.description ?? signal('');
     this.replacements = parts.group?.replacements ?? signal([]);
     this.withoutAdmin = parts.group?.withoutAdmin ?? signal(undefined);
     this.earlier = this.window.earlier;
@@ -238,7 +258,11 @@ export class ChatView implements Chat {
 
   /** Updates what is kept outside the window. */
   private follow({ added, changed }: Written): void {
-    const written = new Map([...added, ...changed].map(message => [message.id, message]));
+    const written = new Map(
+      [...added, ...changed].flatMap(message =>
+        [message.id, ...(message.attempts ?? [])].map(id => [id, message] as const),
+      ),
+    );
     const quoted = [...written].filter(([id]) => this.quotes.peek().has(id));
     if (quoted.length > 0) this.quotes.value = new Map([...this.quotes.peek(), ...quoted]);
     for (const message of changed) if (this.listed.has(idOf(message))) this.listed.set(idOf(message), message);
@@ -360,6 +384,13 @@ export class ChatView implements Chat {
     const files = content.files?.map(attachmentOf);
     const text = this.parts.contents.withNames(content);
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text, ...(files && { files }) };
+  }
+
+  /** Whether a pinned message is not on the disk, but the node may have it. */
+  private mayStillCome({ id, ts }: Pin): boolean {
+    const { session } = this.parts;
+    const chat = this.chats.get(this.id)!;
+    return this.quotes.value.has(id) && ts >= floorOf(session, chat) && !isComplete(session, chat, ts - IN_TRANSIT_MS);
   }
 
   private async fetchQuote(id: MessageId): Promise<void> {
@@ -528,6 +559,10 @@ export class ChatView implements Chat {
 
   async forward(id: MessageId, to: readonly string[]): Promise<void> {
     await this.withTargets([id], (actions, [target]) => actions.forward(target, to));
+  }
+
+  async pin(id: MessageId, isPinned: boolean): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.pin(target, isPinned));
   }
 
   async setTimer(seconds: number): Promise<void> {

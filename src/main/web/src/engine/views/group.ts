@@ -5,6 +5,7 @@ import { lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import { timerIn } from '../protocol/conversation/chat-timer';
 import { type GroupState, membershipsOf, memberSince, membersOf, type Op } from '../protocol/group';
+import { descriptionIn, pinsIn } from '../protocol/group-info';
 import { clean } from '../protocol/names';
 import { pictureChanges } from '../protocol/profile-picture';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
@@ -29,6 +30,9 @@ export class GroupView {
   );
 
   readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
+
+  readonly description = computed(() => this.state.value?.description ?? '');
+  readonly pins = computed(() => this.state.value?.pins ?? []);
 
   readonly members: ReadonlySignal<readonly Member[]> = computed(() => {
     const state = this.state.value;
@@ -123,13 +127,14 @@ export class GroupView {
     );
   }
 
-  /** Whether an op changed the members before the user first came in. It is nothing that a newcomer needs to read. */
+  /** Whether an op changed the members or the pins before the user first came in. A newcomer need not read that. */
   private isBeforeUser(state: GroupState): (op: Op) => boolean {
     const keys = [this.session.self, ...this.successors.former.value];
     const [first = 0n] = keys
       .flatMap(key => membershipsOf(state, key).map(({ from }) => from))
       .sort((a, b) => Number(a - b));
-    return ({ op, target, hlc }) => (op === 'add' || op === 'remove') && BigInt(hlc) < first && !keys.includes(target);
+    return ({ op, target, hlc }) =>
+      ['add', 'remove', 'configure'].includes(op) && BigInt(hlc) < first && !keys.includes(target);
   }
 
   /** The group's events from a message on; all events if the window includes the beginning. */
@@ -145,8 +150,9 @@ export class GroupView {
   }
 
   private show(op: Op, state: GroupState): Message[] {
-    if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
+    if (isLimited(op.role) || op.op === 'purge') return [];
     if (isByNode(op, state) && !isNews(op, state)) return [];
+    if (op.op === 'configure') return this.configured(op);
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     // A device that has found its join lost joins again, and then the first join comes back too.
     if (linkJoinOf(op, state) && wasMember(op, state)) return [];
@@ -158,6 +164,22 @@ export class GroupView {
     const line = this.lineOf(op, state);
     const lines = settings.map(content => ({ ...line, id: `${content.type}-${op.op_id}`, content }));
     return settings.length > 0 && this.keepsTitle(op) ? lines : [line, ...lines];
+  }
+
+  /** A configure without terms only names other ops, and has no line. */
+  private configured(op: Op): Message[] {
+    const types = [
+      ...(descriptionIn(op) === undefined ? [] : ['description' as const]),
+      ...(pinsIn(op) ? ['pins' as const] : []),
+    ];
+    return types.map(type => ({
+      id: `${type}-${op.op_id}`,
+      author: this.people.at(op.author).value,
+      own: isOwn(this.session, op.author),
+      time: timeOf(op.hlc),
+      content: { type },
+      encrypted: false,
+    }));
   }
 
   private mayBeReplaced(key: Address): boolean {

@@ -22,6 +22,7 @@ import { searchedChat } from './search-state';
 
 const NewAccountPrompt = lazy(async () => (await import('../lost/new-account')).NewAccountPrompt);
 const CarryOnStrip = lazy(async () => (await import('./carry-on')).CarryOnStrip);
+const PinBar = lazy(async () => (await import('../pins/pin-bar')).PinBar);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The chat that is open. Give it the chat's id as its key. */
@@ -35,6 +36,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
     <section class="chat" aria-label={titleOf(chat.conversation.value)}>
       <Header chat={chat} isSearching={isSearching} />
       <div class={isSearching ? 'chat-body covered' : 'chat-body'}>
+        <Pins chat={chat} />
         {columns.value === 1 && <OfflineStrip />}
         <RepairStrips chat={chat} />
         {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <CarryOnStrip chat={chat} />}
@@ -55,6 +57,9 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
     </section>
   );
 }
+
+/** A component of its own, so that a change of the pins does not render the whole chat. */
+const Pins = ({ chat }: { chat: Chat }) => chat.pins.value.length > 0 && <PinBar chat={chat} />;
 
 const closeSearch = (): void => void (searchedChat.value = null);
 

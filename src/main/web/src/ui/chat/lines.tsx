@@ -7,6 +7,7 @@ import { present } from '../components/modal';
 import { Sheet } from '../components/sheet';
 import { useParley } from '../shared/context';
 import { event, someNames } from '../shared/descriptions';
+import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
 import { ELEMENT, richText, splitAtValues, t } from '../shared/texts';
@@ -14,6 +15,8 @@ import { date } from '../shared/time';
 import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
+
+const Welcome = lazy(async () => (await import('../pins/description')).Welcome);
 
 /** The top of a chat, and all of an empty one, says who can read it. */
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
@@ -62,7 +65,10 @@ const withNamesSetApart = (text: string): ComponentChildren[] =>
 export function EventLine({ context, message }: { context: MessageContext; message: Message }): JSX.Element {
   const { parley, chat } = context;
   const { content, delivery } = message;
-
+  const me = parley.me.peek()?.address;
+  const isUsersEntry =
+    content.type === 'member' &&
+    (content.change === 'joined' ? message.own : content.change === 'added' && content.whom?.address === me);
   return (
     <li id={message.id} class="event-line">
       <p>
@@ -71,8 +77,9 @@ export function EventLine({ context, message }: { context: MessageContext; messa
             <Icon name={content.type} inline />{' '}
           </>
         )}
-        {withNamesSetApart(event(content, nameOf(message.author), message.own, parley.me.peek()?.address))}
+        {withNamesSetApart(event(content, nameOf(message.author), message.own, me))}
       </p>
+      {isUsersEntry && chat.description.value && <Welcome text={chat.description.value} />}
       {content.type === 'moved' && (
         <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
           {t('log.openGroup')}

@@ -7,6 +7,7 @@ import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { fileActions } from '../files/file-actions';
 import { moderateMessage } from '../network/moderation';
+import { pinMessageAction } from '../pins/pin-action';
 import { copyText } from '../shared/clipboard';
 import { describeDelivery } from '../shared/descriptions';
 import { focusComposer } from '../shared/focus';
@@ -71,6 +72,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
         select: () => void copyText(textToCopy(content)),
       },
     can.forward && { icon: 'forward', label: t('message.forward'), select: () => forward(chat, message) },
+    pinMessageAction(context, message),
     ...fileActions(chat, message),
     !!message.reactions?.length && {
       icon: 'smile',

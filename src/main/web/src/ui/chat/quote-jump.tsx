@@ -23,20 +23,29 @@ function cancel(): void {
   fetching.value = null;
 }
 
-export async function jumpToQuoted(chat: Chat, reply: MessageId, quoted: MessageId): Promise<void> {
+/**
+ * Returns whether the message is shown.
+ * @param reply the message to which a button then leads back
+ */
+export async function jumpToQuoted(chat: Chat, reply: MessageId | undefined, quoted: MessageId): Promise<boolean> {
   cancel();
   const { signal } = (current = new AbortController());
   try {
     const outcome = await chat.showQuoted(quoted, signal, reached => (fetching.value = { reached }));
-    if (signal.aborted) return;
-    if (outcome !== 'shown') return showToast(t(`quote.${outcome}`));
+    if (signal.aborted) return false;
+    if (outcome !== 'shown') {
+      showToast(t(`quote.${outcome}`));
+      return false;
+    }
     batch(() => {
-      repliesLeft.value = [...repliesLeft.peek().filter(id => id !== reply), reply];
+      if (reply) repliesLeft.value = [...repliesLeft.peek().filter(id => id !== reply), reply];
       messageToFocus.value = quoted;
     });
+    return true;
   } catch (error) {
     const problem = problemOf(error);
     if (!signal.aborted) showToast(problem.code === 'offline' ? t('quote.offline') : describeProblem(problem));
+    return false;
   } finally {
     if (!signal.aborted) fetching.value = null;
   }

@@ -8,6 +8,7 @@ import { present } from '../components/modal';
 import { Card } from '../components/row';
 import { Gallery, GalleryCard } from '../files/gallery';
 import { GroupLinkRow } from '../links/group-link-row';
+import { DescriptionCard } from '../pins/description';
 import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
 import { back } from '../shared/route';
@@ -73,6 +74,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
       <div class="page-content stack" onScroll={event => setScrolled(event.currentTarget.scrollTop > BAR_APPEARS_PX)}>
         <Profile conversation={conversation} />
         <Tiles chat={chat} />
+        <DescriptionCard chat={chat} />
         {!peer && (
           <Card>
             {role === 'admin' && !listed && <GroupLinkRow conversation={conversation} />}

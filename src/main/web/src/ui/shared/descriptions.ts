@@ -36,6 +36,9 @@ export function event(content: Content, author: string, own: boolean, me?: Addre
     }
     case 'title':
       return t(`${who}.title`, { author, title: content.title });
+    case 'description':
+    case 'pins':
+      return t(`${who}.${content.type}`, { author });
     case 'picture':
       return t(`${who}.${content.removed ? 'photoRemoved' : 'photo'}`, { author });
     case 'timer':

@@ -68,8 +68,8 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("unblock", () -> new UnblockCommand(this));
     subcommand("mute", () -> new ChatSettingCommand(this, ChatSetting.MUTE));
     subcommand("unmute", () -> new ChatSettingCommand(this, ChatSetting.UNMUTE));
-    subcommand("pin", () -> new ChatSettingCommand(this, ChatSetting.PIN));
-    subcommand("unpin", () -> new ChatSettingCommand(this, ChatSetting.UNPIN));
+    subcommand("pin", () -> new PinCommand(this, ChatSetting.PIN));
+    subcommand("unpin", () -> new PinCommand(this, ChatSetting.UNPIN));
     subcommand("nickname", () -> new NicknameCommand(this));
     subcommand("receipts", () -> new ReceiptsCommand(this));
     subcommand("devices", () -> new DevicesCommand(this));

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.MessageLines;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.BlockingClient;
@@ -21,6 +22,7 @@ import dev.parley.client.content.Mention;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
@@ -51,7 +53,7 @@ final class ChatFormat {
    *
    * @param peerRead how far the peer has read, null for a page that does not say so
    */
-  List<String> dated(ChatPage page, ReadPosition peerRead, boolean withIds) {
+  List<String> dated(ChatPage page, ReadPosition peerRead, boolean withIds, List<Hash> pins) {
     List<String> lines = new ArrayList<>();
     page.rejected().forEach(rejected -> lines.add(0, rejected(rejected)));
     Map<Address, String> names =
@@ -66,7 +68,9 @@ final class ChatFormat {
         format.page(
             page.messages().stream().sorted().toList(),
             page.next() != null,
-            one -> withIds ? MessageLookup.id(one.id()) + ' ' : "",
+            one ->
+                (withIds ? MessageLookup.id(one.id()) + ' ' : "")
+                    + (one.isPinnedBy(pins) ? GroupInfoText.PINNED : ""),
             own ->
                 peerRead == null ? Optional.empty() : ReadReceipt.of(peerRead, own.hlc(), kept())));
     return lines;

@@ -32,9 +32,9 @@ final class ChatJson {
   private ChatJson() {}
 
   /** The rejected messages of a page, then the others, the oldest first. */
-  static List<JsonObject> page(ChatPage page) {
+  static List<JsonObject> page(ChatPage page, List<Hash> pins) {
     List<JsonObject> lines = new ArrayList<>();
-    page.all().forEach(read -> lines.add(message(read)));
+    page.all().forEach(read -> lines.add(putFlag(message(read), "pinned", read.isPinnedBy(pins))));
     page.rejected().forEach(rejected -> lines.add(rejected(rejected)));
     Collections.reverse(lines);
     return lines;

@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
 
-/** {@code parley chat mute}, {@code pin} and their opposites. */
+/** {@code parley chat mute} and {@code unmute}. */
 final class ChatSettingCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

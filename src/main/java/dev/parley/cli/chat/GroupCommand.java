@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** {@code parley chat group}: makes and changes groups. */
 final class GroupCommand extends Command {
@@ -42,6 +43,7 @@ final class GroupCommand extends Command {
     this.chat = chat;
     subcommand("add", Add::new);
     subcommand("create", Create::new);
+    subcommand("description", Description::new);
     subcommand("history", History::new);
     subcommand("leave", Leave::new);
     subcommand("link", () -> new LinkCommand(chat));
@@ -222,6 +224,34 @@ final class GroupCommand extends Command {
     public void run() {
       try (BlockingClient link = chat.open()) {
         chat.print(link.await(link.client().groups().setTitle(group.get(), title.get())));
+      }
+    }
+  }
+
+  private final class Description extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> text =
+        parameter("TEXT", String.class, "Up to 500 bytes; \"\" removes it. Only admins can set it.")
+            .optional();
+
+    Description() {
+      super(
+          "Show or set the description, which new members see first.",
+          "Every node can read it, for ever. Put door codes in a pinned message.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        if (text.get() != null) {
+          chat.print(link.await(link.client().groups().setDescription(group.get(), text.get())));
+          return;
+        }
+        String description = link.await(link.chat().group(group.get())).description();
+        chat.print(
+            JsonObject.of("description", description),
+            description.lines().map(Printable::of).collect(Collectors.joining("\n")));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
@@ -8,9 +9,15 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /** {@code parley chat read}: prints a page of messages. */
 final class ReadCommand extends Command implements Runnable {
@@ -22,6 +29,9 @@ final class ReadCommand extends Command implements Runnable {
       flag(
           "--ids",
           "Begin each line with the message's id, for commands such as `react` and `edit`.");
+
+  private final Argument<Boolean> pinned =
+      flag("--pinned", "Show only the pinned messages of a group, however old they are.");
 
   ReadCommand(ChatCommand chat) {
     super(
@@ -35,19 +45,31 @@ final class ReadCommand extends Command implements Runnable {
   public void run() {
     try (BlockingClient link = chat.open()) {
       link.sync();
-      Answer<ChatPage> answer = link.await(link.chat().messages(with.get(), paging.messages()));
+      Answer<ChatPage> answer =
+          link.await(
+              pinned.get()
+                  ? pinnedPage(link)
+                  : link.chat().messages(with.get(), paging.messages()));
       chat.explain(answer);
       ChatPage page = answer.page();
       ChatFormat format = new ChatFormat(link);
       if (page.all().isEmpty()) {
         format.blocked(with.get(), "parley chat unblock").ifPresent(err()::println);
       }
+      Optional<GroupDetails> group =
+          with.get() instanceof Recipient.Group it
+              ? link.await(link.chat().knownGroup(it.chat()))
+              : Optional.empty();
+      List<Hash> pins = group.map(GroupDetails::pins).orElse(List.of());
       if (chat.json()) {
-        ChatJson.page(page).forEach(line -> out().println(Printable.json(line)));
+        ChatJson.page(page, pins).forEach(line -> out().println(Printable.json(line)));
       } else {
         // Only the user's last message has a status, so earlier pages show none.
         ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;
-        format.dated(page, peerRead, ids.get()).forEach(out()::println);
+        group
+            .filter(any -> paging.after() == null)
+            .ifPresent(it -> GroupInfoText.description(it.description()).forEach(out()::println));
+        format.dated(page, peerRead, ids.get(), pins).forEach(out()::println);
       }
       if (!answer.isLocal()) {
         NewKeysCommand.notices(link, with.get()).forEach(err()::println);
@@ -57,6 +79,16 @@ final class ReadCommand extends Command implements Runnable {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
     }
+  }
+
+  private Future<Answer<ChatPage>> pinnedPage(BlockingClient link) {
+    if (!(with.get() instanceof Recipient.Group group)) {
+      throw wrongUsage("only a group has pinned messages");
+    }
+    return link.chat()
+        .pinned(group.chat())
+        .map(all -> all.stream().sorted(Comparator.reverseOrder()).toList())
+        .map(all -> new Answer<>(new ChatPage(all, List.of(), null, null, 0, true), null));
   }
 
   /** No other member can help a device that lacks the user's own secret. */

@@ -43,13 +43,15 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
 
   /**
    * A change of members stays visible, since it decides who can read, and so does a new timer or
-   * history setting. A new title is only text.
+   * history setting. A new title, description or pin is only text.
    */
   boolean hides(MemberOp op) {
-    return op.type() == OpType.SET_TITLE
-        && !op.terms().has(Term.TIMER)
-        && !op.terms().has(Term.HISTORY)
-        && hides(op.author());
+    boolean isTitle =
+        op.type() == OpType.SET_TITLE
+            && !op.terms().has(Term.TIMER)
+            && !op.terms().has(Term.HISTORY);
+    boolean isInfo = op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+    return (isTitle || isInfo) && hides(op.author());
   }
 
   Map<Address, String> withoutHidden(Map<Address, String> names) {

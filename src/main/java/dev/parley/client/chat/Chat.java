@@ -70,6 +70,11 @@ public final class Chat {
   /** Whether new members of a group see earlier messages. */
   boolean hasHistory;
 
+  String description = "";
+
+  /** The ids of a group's pinned messages. */
+  List<Hash> pins = List.of();
+
   /** When the user joined a group; 0 until it was opened, and in a dialog. */
   long joined;
 
@@ -164,6 +169,16 @@ public final class Chat {
   /** Whether new members of a group see earlier messages; false until it was opened. */
   public boolean hasHistory() {
     return hasHistory;
+  }
+
+  /** The description of a group, not escaped; empty if it has none, and until it was opened. */
+  public String description() {
+    return description;
+  }
+
+  /** Whether an admin has pinned a message; false until the group was opened. */
+  public boolean isPinned(ChatMessage entry) {
+    return entry.isPinnedBy(pins);
   }
 
   /** When the next loaded message disappears. Call {@link ChatModel#removeDisappeared} then. */

@@ -656,8 +656,45 @@ public final class ChatClient {
         () -> {
           GroupState state =
               reader.sync.inGroup(new Recipient.Group(chat), () -> await(client.groupState(chat)));
-          return GroupDetails.of(state, client.knownGroupOps(chat), reader.blocking());
+          return detailsOf(chat, state);
         });
+  }
+
+  /** The same as this device last saw them; empty if it has not. It asks no node. */
+  @Internal
+  public Future<Optional<GroupDetails>> knownGroup(Hash chat) {
+    return procedures.call(
+        () ->
+            Optional.ofNullable(client.knownGroupState(chat))
+                .filter(state -> state.group() != null)
+                .map(state -> detailsOf(chat, state)));
+  }
+
+  private GroupDetails detailsOf(Hash chat, GroupState state) {
+    return GroupDetails.of(
+        state, client.knownGroupOps(chat), reader.blocking(), new Pins(reader, chat));
+  }
+
+  /**
+   * Pins a message of a group for all its members. It is for admins. A sixth pin replaces the
+   * oldest.
+   *
+   * @return fails with {@link Malformed} if the {@link #message} is not found, or was deleted
+   */
+  public Future<Receipt> pin(Hash group, Hash id) {
+    return procedures.call(() -> new Pins(reader, group).pin(id));
+  }
+
+  public Future<Receipt> unpin(Hash group, Hash id) {
+    return procedures.call(() -> new Pins(reader, group).unpin(id));
+  }
+
+  /**
+   * The pinned messages of a group, the newest pin first. It fetches those that the device lacks,
+   * and leaves out those that are gone or unreadable.
+   */
+  public Future<List<ChatMessage>> pinned(Hash group) {
+    return procedures.call(() -> new Pins(reader, group).messages());
   }
 
   /**

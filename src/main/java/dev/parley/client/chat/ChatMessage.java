@@ -316,6 +316,17 @@ public final class ChatMessage implements Comparable<ChatMessage> {
         : notes.isLate ? "arrived late" : "";
   }
 
+  /** Whether it is among some pinned messages, and can be read. */
+  @Internal
+  public boolean isPinnedBy(List<Hash> pins) {
+    return pins.contains(id()) && hasText();
+  }
+
+  /** Whether it is a text that is neither deleted nor unreadable. */
+  boolean hasText() {
+    return content() instanceof Content.Text && deletedBy() == null;
+  }
+
   /** What the user can do with it; nothing while it is pending. */
   @Internal
   public Actions actions() {

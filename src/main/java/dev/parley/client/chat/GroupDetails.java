@@ -2,9 +2,11 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.client.GroupInfo;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import java.time.Duration;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.NullMarked;
  * @param joined the hlc at which the user's current membership began, 0 for a non-member
  * @param timer the time after which new messages disappear; zero for never
  * @param hasHistory whether new members see earlier messages
+ * @param description not escaped; empty if there is none
+ * @param pins the ids of the pinned messages, the newest pin first; see {@link ChatClient#pinned}
  * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
@@ -35,16 +39,19 @@ public record GroupDetails(
     long joined,
     Duration timer,
     boolean hasHistory,
+    String description,
+    List<Hash> pins,
     @Internal List<GroupUpdate> updates) {
 
   private static final int MAX_UPDATES = 200;
 
   public GroupDetails {
     members = Map.copyOf(members);
+    pins = List.copyOf(pins);
     updates = List.copyOf(updates);
   }
 
-  static GroupDetails of(GroupState state, List<MemberOp> ops, Blocking blocking) {
+  static GroupDetails of(GroupState state, List<MemberOp> ops, Blocking blocking, Pins pins) {
     Map<Address, Role> members = new HashMap<>();
     state
         .users()
@@ -58,6 +65,7 @@ public record GroupDetails(
             .collect(Collectors.toCollection(ArrayList::new));
     Collections.reverse(latest);
     long joined = state.membership(blocking.self()).since();
+    GroupInfo info = GroupInfo.of(state, ops);
     return new GroupDetails(
         state.group().kind(),
         state.group().title(),
@@ -65,6 +73,8 @@ public record GroupDetails(
         joined,
         state.timer(ops),
         state.hasHistory(ops),
+        info.description(),
+        info.pins().stream().map(pins::idOf).toList(),
         latest);
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.client.GroupInfo;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -15,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A change to the people, the title, the picture, the timer or the history setting of a group that
- * has taken effect. Making and revoking links are none.
+ * A change to the people, the title, the picture, the description, the pins or a setting of a group
+ * that has taken effect. Making and revoking links are none.
  *
  * @param op the signed op that made it
  * @param actor the author of the op; for a join, the maker of the link, or in a listed group the
@@ -41,7 +42,9 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     HISTORY_OFF,
     PICTURE_SET,
     PICTURE_REMOVED,
-    RENAMED
+    RENAMED,
+    DESCRIBED,
+    PINS_CHANGED
   }
 
   /**
@@ -76,9 +79,18 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
           case ADD -> added(op, roleBefore(op, state));
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
           case SET_TITLE -> retitled(op, state, ops);
-          case CONFIGURE, PURGE -> null;
+          case CONFIGURE -> configured(op);
+          case PURGE -> null;
         };
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
+  }
+
+  /** Null for a configure that only names other ops. */
+  private static Action configured(MemberOp op) {
+    if (GroupInfo.descriptionIn(op).isPresent()) {
+      return Action.DESCRIBED;
+    }
+    return GroupInfo.pinsIn(op).isPresent() ? Action.PINS_CHANGED : null;
   }
 
   /** An op that sets the timer, the history or the picture repeats the title. */
@@ -140,6 +152,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case HISTORY_OFF -> who + " hid earlier messages from new members.";
       case PICTURE_SET -> who + " changed the picture.";
       case PICTURE_REMOVED -> who + " removed the picture.";
+      case DESCRIBED -> who + " changed the description.";
+      case PINS_CHANGED -> who + " changed the pinned messages.";
       case RENAMED -> who + " named the group \"" + op.title().replace('"', '\'') + "\".";
     };
   }

@@ -224,6 +224,8 @@ final class Loader {
     chat.joined = group.joined();
     chat.timer = group.timer();
     chat.hasHistory = group.hasHistory();
+    chat.description = group.description();
+    chat.pins = group.pins();
     // The ops decide whose messages and deletes count.
     reload(chat);
     if (chat.firstNew != null && chat.firstNew.hlc() < chat.joined) {

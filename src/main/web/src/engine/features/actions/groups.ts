@@ -7,16 +7,18 @@ import {
   type Time,
   type Undo,
 } from '../../../model';
-import { base64, hex, uint, unhex } from '../../base/bytes';
+import { base64, hex, uint, unhex, utf8 } from '../../base/bytes';
 import { activeUser } from '../../base/errors';
 import { MOVED } from '../../protocol/content';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
+import { encodePins, MAX_DESCRIPTION_BYTES, MAX_PINS } from '../../protocol/group-info';
 import { clean } from '../../protocol/names';
 import { pictureOfOp, pictureUrl, requireFitting } from '../../protocol/profile-picture';
 import { groupId, type GroupKind } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
+import type { Message } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { KeyGiver } from '../../sync/e2ee/key-giver';
 import { GroupWriter } from '../../sync/group-writer';
@@ -132,6 +134,32 @@ export class GroupActions implements Model {
   async setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void> {
     requireFitting(picture);
     await this.write(() => this.writer.retitle(chat, { picture }));
+  }
+
+  private configure(chat: ChatId, valuesOf: (state: GroupState) => TermValues): Promise<void> {
+    const target = this.present.session.self;
+    return this.change(chat, (kind, state) => [
+      { op: 'configure', target, role: 'member', kind, terms: writeTerms(valuesOf(state)) },
+    ]);
+  }
+
+  async setDescription(chat: ChatId, text: string): Promise<void> {
+    const description = utf8(text);
+    if (description.length > MAX_DESCRIPTION_BYTES)
+      throw new Refusal({ code: 'too_long', bytes: description.length, limit: MAX_DESCRIPTION_BYTES });
+    await this.configure(chat, () => ({ description }));
+  }
+
+  /** It also drops the pins of erased messages: nobody sees them, so nobody could unpin them. */
+  async pin(chat: ChatId, { id, ts, attempts = [] }: Message, isPinned: boolean): Promise<void> {
+    const { db, tables } = this.present.session.store;
+    const dropped = new Set([id, ...attempts]);
+    for (const pin of (await this.present.groups.state(chat))?.pins ?? [])
+      if ((await db.message(tables.chat.numberOf(chat)!, pin.id))?.erased) dropped.add(pin.id);
+    await this.configure(chat, ({ pins }) => {
+      const others = pins.filter(pin => !dropped.has(pin.id));
+      return { pins: encodePins(isPinned ? [{ id, ts }, ...others].slice(0, MAX_PINS) : others) };
+    });
   }
 
   async leave(chat: ChatId): Promise<void> {

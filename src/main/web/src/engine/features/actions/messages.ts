@@ -135,10 +135,19 @@ export class MessageActions {
     }
   }
 
+  async pin(target: Target, isPinned: boolean): Promise<void> {
+    if (!isStored(target)) throw new Refusal({ code: 'refused', detail: 'not sent yet' });
+    await (await this.groupActions()).pin(this.chat, target, isPinned);
+  }
+
+  private async groupActions() {
+    return new (await import('./groups')).GroupActions(() => this.parts);
+  }
+
   async setTimer(seconds: number): Promise<void> {
     const { kind, timer } = this.parts.conversationOf(this.chat);
     if (seconds === timer) return;
     if (kind === 'dialog') return this.enqueue(this.chat, { type: TIMER, timer: seconds });
-    await new (await import('./groups')).GroupActions(() => this.parts).setTimer(this.chat, seconds);
+    await (await this.groupActions()).setTimer(this.chat, seconds);
   }
 }

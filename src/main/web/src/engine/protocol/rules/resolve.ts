@@ -3,6 +3,7 @@ import type { Address } from '../../../model';
 import { append } from '../../base/lists';
 import { groupTimer } from '../conversation/chat-timer';
 import type { Grant, GroupState, Membership, Op } from '../group';
+import { descriptionIn, pinsIn } from '../group-info';
 import { isLimited, type OpRole } from '../records';
 import { hasFlag, historyIn, Term } from '../terms';
 import { countAdminOps, isAdd, type Powers } from './admins';
@@ -41,12 +42,16 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
   const covered = graph.pastOf(byAdmins);
   const titled = ops[byAdmins.findLast(i => ops[i]!.op === 'set_title') ?? 0]!;
+  const youngest = <T>(read: (op: Op) => T | undefined): T | undefined =>
+    byAdmins.map(i => read(ops[i]!)).findLast(value => value !== undefined);
   return {
     create: ops[0]!,
     title: titled.title ?? '',
     titled,
     timer: groupTimer(byAdmins.map(i => ops[i]!)),
-    history: byAdmins.map(i => historyIn(ops[i]!)).findLast(isOn => isOn !== undefined) ?? false,
+    history: youngest(historyIn) ?? false,
+    description: youngest(descriptionIn) ?? '',
+    pins: youngest(pinsIn) ?? [],
     takesResponses: ops[0]!.kind === 'group' || hasFlag(ops[0]!, Term.responses),
     listed,
     heads: byAdmins

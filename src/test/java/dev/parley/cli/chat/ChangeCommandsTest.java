@@ -146,6 +146,37 @@ class ChangeCommandsTest {
   }
 
   @Test
+  void an_admin_pins_messages_and_describes_the_group() {
+    String group = ok("alice", "group", "create", "Rowing", bob).out().strip();
+    String code = send("bob", group, "door: 1234");
+    String wrong = send("alice", group, "at six");
+    send("alice", group, "hello");
+    ok("alice", "pin", group, wrong);
+    ok("alice", "pin", group, code.substring(0, 6));
+    ok("alice", "group", "description", group, "Tuesdays\nat six\u001b[2J");
+    ok("alice", "edit", group, wrong, "at seven");
+
+    assertThat(ok("bob", "read", group).out())
+        .startsWith("-- About: Tuesdays\n-- About: at six\\u{1b}[2J\n");
+    assertThat(ok("bob", "read", group, "--pinned").out())
+        .containsSubsequence("[pinned] ", "door: 1234", "[pinned] ", "at seven")
+        .doesNotContain("hello");
+    assertThat(as("bob", "unpin", group, code).code()).isNotZero();
+    assertThat(as("alice", "group", "description", group, "ö".repeat(251)).err())
+        .contains("500 bytes");
+    assertThat(as("alice", "pin", bob, code).code()).isEqualTo(2);
+
+    ok("bob", "delete", group, code);
+    assertThat(
+            new JsonObject(ok("alice", "read", group, "--pinned", "--json").out())
+                .getBoolean("pinned"))
+        .isTrue();
+    ok("alice", "unpin", group, wrong);
+    ok("alice", "group", "description", group, "");
+    assertThat(ok("bob", "read", group).out()).doesNotContain("pinned", "About");
+  }
+
+  @Test
   void read_shows_the_result_of_reactions_edits_and_deletes() {
     String id = send("alice", bob, "tea at fife?");
     ok("bob", "react", alice, id, ":+1:");

@@ -72,6 +72,8 @@ final class PageJson {
         !chat.timer().isZero(),
         "members",
         members,
+        "pins",
+        chat.entries().stream().filter(chat::isPinned).map(one -> one.id().toHex()).toList(),
         "messages",
         messages);
   }

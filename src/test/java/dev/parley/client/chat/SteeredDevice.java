@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
 
+import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
@@ -257,6 +258,11 @@ final class SteeredDevice implements ChatModel.Listener {
           changeGroup(chat, client.groups().setTitle(chat, command.getString("title")));
       case "add" -> changeGroup(chat, client.groups().add(chat, person, Role.MEMBER));
       case "remove" -> changeGroup(chat, client.groups().remove(chat, person));
+      case "pin" ->
+          changeGroup(
+              chat,
+              client.pin(chat, Hash.parse(command.getString("id"))).recover(SteeredDevice::gone));
+      case "unpin" -> changeGroup(chat, client.unpin(chat, Hash.parse(command.getString("id"))));
       case "leave" -> await(client.groups().leave(chat));
       case "markRead" -> markRead(chat);
       default -> write(chat, writing(name, command));
@@ -462,6 +468,10 @@ final class SteeredDevice implements ChatModel.Listener {
                   ? model.outbox.stored()
                   : Future.failedFuture(new NotOffered());
             }));
+  }
+
+  private static Future<Receipt> gone(Throwable failure) {
+    return Future.failedFuture(failure instanceof Malformed ? new NotOffered() : failure);
   }
 
   /** The chat or the message is gone, or the outbox is full. */

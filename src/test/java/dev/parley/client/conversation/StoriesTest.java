@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.client.GroupInfo;
 import dev.parley.client.content.Content;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -64,6 +65,8 @@ class StoriesTest {
         new Outcome(
             views(ChatView.of(story.messages(), story.facts(ops), now)),
             Duration.ofSeconds(story.json().path("timer").asLong()),
+            story.json().path("description").asText(),
+            Story.map(story.json().path("pins"), JsonNode::asInt),
             Story.map(story.json().path("erased"), JsonNode::asInt));
 
     permute(
@@ -88,7 +91,12 @@ class StoriesTest {
 
   private record Shown(Hash id, MessageView view, Content.Previous missingBefore) {}
 
-  private record Outcome(List<Shown> views, Duration timer, List<Integer> erased) {}
+  private record Outcome(
+      List<Shown> views,
+      Duration timer,
+      String description,
+      List<Integer> pins,
+      List<Integer> erased) {}
 
   /** Keeps what arrives, and erases what the rules say as soon as they say it. */
   private static final class Device {
@@ -136,9 +144,13 @@ class StoriesTest {
     }
 
     Outcome outcome(long now) {
+      GroupInfo info =
+          story.isDialog() ? new GroupInfo("", List.of()) : GroupInfo.of(facts.group(), ops);
       return new Outcome(
           views(ChatView.of(messages, facts, now)),
           story.isDialog() ? ChatTimer.ofDialog(messages, now) : facts.group().timer(ops),
+          info.description(),
+          info.pins().stream().map(pin -> number(pin.id())).toList(),
           erased.stream().distinct().sorted().toList());
     }
   }

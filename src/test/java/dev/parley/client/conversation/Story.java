@@ -28,6 +28,7 @@ import dev.parley.protocol.Terms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +123,15 @@ record Story(JsonNode json) {
         type == OpType.CREATE && kind == ChatKind.CHANNEL
             ? Terms.NONE.with(Term.RESPONSES)
             : Terms.NONE;
+    if (op.has("description")) {
+      terms =
+          terms.with(
+              Term.DESCRIPTION,
+              term(op.get("description"), text -> text.asText().getBytes(StandardCharsets.UTF_8)));
+    }
+    if (op.has("pins")) {
+      terms = terms.with(Term.PINS, term(op.get("pins"), Story::pins));
+    }
     MemberOp made =
         MemberOp.of(
             Ids.groupChat(user("ada"), kind, nonce),
@@ -142,6 +152,20 @@ record Story(JsonNode json) {
                 Hlc.of(ts, 0)));
     ids.put(op.get("name").asText(), made.key());
     return made;
+  }
+
+  /** The value of a term, which a story may also give as bytes. */
+  private static Bytes term(JsonNode value, Function<JsonNode, byte[]> encode) {
+    return Bytes.of(
+        value.has("hex")
+            ? HexFormat.of().parseHex(value.get("hex").asText().repeat(value.get("times").asInt()))
+            : encode.apply(value));
+  }
+
+  private static byte[] pins(JsonNode pins) {
+    ByteBuffer value = ByteBuffer.allocate(pins.size() * (Hash.LENGTH + Long.BYTES));
+    pins.forEach(pin -> value.put(id(pin.get(0).asInt()).view()).putLong(pin.get(1).asLong()));
+    return value.array();
   }
 
   List<Posted> messages() {

@@ -2,7 +2,9 @@ package dev.parley.cli.chat.interactive;
 
 import dev.parley.base.Malformed;
 import dev.parley.cli.chat.text.ChatSetting;
+import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.DeviceLines;
+import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.HistorySetting;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.NewKeyCommands;
@@ -11,6 +13,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.network.NetworkClient;
@@ -203,6 +206,33 @@ public final class Commands {
 
   void setHistory(String onOrOff) {
     change(client.groups().setHistory(openGroup(), HistorySetting.parse(onOrOff)));
+  }
+
+  void setDescription(String text) {
+    change(client.groups().setDescription(openGroup(), text));
+  }
+
+  void pin() {
+    change(client.pin(openGroup(), messages.toPin(true)));
+  }
+
+  void unpin() {
+    change(client.unpin(openGroup(), messages.toPin(false)));
+  }
+
+  void showAbout() {
+    Chat group = model.requireOpen();
+    model.core.use(
+        client.pinned(openGroup()),
+        pinned -> {
+          List<String> lines = new ArrayList<>(GroupInfoText.description(group.description()));
+          for (ChatMessage one : pinned) {
+            String words = ContentText.summary(one.content(), model.names::of);
+            lines.add(
+                GroupInfoText.PINNED + model.names.of(one.author()) + "> " + Printable.of(words));
+          }
+          show(lines, "This group has no description and no pinned message.");
+        });
   }
 
   void leave() {

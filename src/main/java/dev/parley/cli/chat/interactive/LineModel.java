@@ -2,6 +2,7 @@ package dev.parley.cli.chat.interactive;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.MessageLines;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.LineConsole;
@@ -173,13 +174,14 @@ final class LineModel extends InteractiveModel {
     if (chats.isBlocked(chat)) {
       print(Notices.hidden(chat.recipient(), "/unblock"));
     }
+    GroupInfoText.description(chat.description()).forEach(console::show);
     List<ChatMessage> all = List.copyOf(chat.entries());
     int from = Math.max(0, all.size() - recalled);
     lines(chat)
         .page(
             all.subList(from, all.size()),
             from > 0 || chat.hasEarlier(),
-            entry -> "",
+            entry -> chat.isPinned(entry) ? GroupInfoText.PINNED : "",
             own -> own.isPending() ? Optional.empty() : core.receipt(chat, own))
         .forEach(console::show);
   }

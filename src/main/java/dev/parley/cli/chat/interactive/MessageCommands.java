@@ -138,6 +138,16 @@ public final class MessageCommands {
     queued(model.core.setTimer(chat, timer));
   }
 
+  /** The chosen message, or else the latest one. To unpin, that is the latest pinned one. */
+  Hash toPin(boolean pins) {
+    Chat chat = model.requireOpen();
+    Optional<ChatMessage> latest =
+        chat.entries().descendingSet().stream()
+            .filter(entry -> pins ? entry.deletedBy() == null : chat.isPinned(entry))
+            .findFirst();
+    return target(chat, latest, pins ? "pin" : "unpin").id();
+  }
+
   private Optional<ChatMessage> lastOwn(Chat chat) {
     return chat.entries().descendingSet().stream()
         .filter(entry -> entry.author().equals(model.self))

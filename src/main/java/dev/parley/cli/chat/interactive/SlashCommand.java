@@ -81,8 +81,16 @@ public enum SlashCommand {
   GROUP_ADMIN("WHO", "make somebody an admin", (commands, who) -> commands.add(who, Role.ADMIN)),
   GROUP_REMOVE("WHO", "remove a member", Commands::remove),
   GROUP_TITLE("TITLE", "rename this group", Commands::setTitle),
+  GROUP_DESCRIPTION(
+      "TEXT", "describe this group; every node can read that", Commands::setDescription),
+  GROUP_PIN("", "pin the latest message for everybody", (commands, none) -> commands.pin()),
+  GROUP_UNPIN("", "unpin the latest pinned message", (commands, none) -> commands.unpin()),
   GROUP_HISTORY("on|off", "choose whether new members see earlier messages", Commands::setHistory),
   GROUP_LEAVE("", "leave this group", (commands, none) -> commands.leave()),
+  ABOUT(
+      "",
+      "show this group's description and pinned messages",
+      (commands, none) -> commands.showAbout()),
   MEMBERS("", "list who is in this group", (commands, none) -> commands.showMembers()),
   LINK(
       "",

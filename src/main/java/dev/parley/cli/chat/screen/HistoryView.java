@@ -196,6 +196,9 @@ final class HistoryView {
     if (chat.isFirstAfterGap(entry)) {
       lines.add(aside("· " + ContentText.MISSING));
     }
+    if (chat.isPinned(entry)) {
+      lines.add(aside("» Pinned"));
+    }
     if (entry.content() instanceof Content.Text text && text.forwarded()) {
       lines.add(aside("» Forwarded"));
     }

@@ -113,6 +113,7 @@ final class MessageChooser {
       case "e" -> commands.edit("");
       case "d" -> commands.delete();
       case "f" -> pane.prepare(entry, "/forward ");
+      case "p" -> pane.prepare(entry, chat.isPinned(entry) ? "/group unpin" : "/group pin");
       case "g" -> goToQuote(chat, entry);
       case "w" -> showReactors(entry);
       default -> {}

@@ -15,6 +15,7 @@ import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Seniority;
+import dev.parley.protocol.Term;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,7 +81,8 @@ final class GroupPermissions {
     boolean isForRoster =
         op.role() == Role.NODE
             || op.type() == OpType.PURGE
-            || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+            || op.type() == OpType.CONFIGURE
+                && !op.terms().without(Term.DESCRIPTION).without(Term.PINS).isEmpty();
     if (isForRoster && group.group().kind() != ChatKind.NETWORK) {
       return Refusal.INVALID;
     }

@@ -9,6 +9,7 @@ import static dev.parley.protocol.Role.NODE;
 import static dev.parley.protocol.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.GroupInfo;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.MembersPage;
@@ -432,6 +433,21 @@ class InvitationsTest {
             group.op(ada, OpType.PURGE, ada, MEMBER, terms, group.heads()))) {
       assertThat(store.local(op).refusal()).isEqualTo(Refusal.INVALID);
     }
+  }
+
+  @Test
+  void a_group_takes_a_description_and_pins_from_an_admin_and_with_no_other_term() {
+    Terms described = GroupInfo.termsOf("Rowing");
+    Terms pinned = GroupInfo.termsOf(List.of(new GroupInfo.Pin(group.heads().get(0), 1)));
+    group.accepted(group.add(ada, ben, MEMBER, NONE));
+    group.accepted(group.op(ada, OpType.CONFIGURE, ada, MEMBER, described, group.heads()));
+    group.accepted(group.op(ada, OpType.CONFIGURE, ada, MEMBER, pinned, group.heads()));
+
+    MemberOp ofMember = group.op(ben, OpType.CONFIGURE, ben, MEMBER, pinned, group.heads());
+    MemberOp mixed =
+        group.op(ada, OpType.CONFIGURE, ada, MEMBER, described.with(Term.QUOTA, 1), group.heads());
+    assertThat(store.local(ofMember).refusal()).isEqualTo(Refusal.NOT_ADMIN);
+    assertThat(store.local(mixed).refusal()).isEqualTo(Refusal.INVALID);
   }
 
   private MemberOp link(ScriptedGroup in, Terms terms) {

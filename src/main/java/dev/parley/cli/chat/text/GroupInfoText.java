@@ -1,0 +1,21 @@
+package dev.parley.cli.chat.text;
+
+import dev.parley.cli.shell.Printable;
+import java.util.List;
+
+/** The words for a group's description and its pinned messages. */
+public final class GroupInfoText {
+
+  /** It stands before the time of a message, where no text can imitate it. */
+  public static final String PINNED = "[pinned] ";
+
+  private GroupInfoText() {}
+
+  /** The escaped lines of a description; none if it is empty. */
+  public static List<String> description(String text) {
+    return text.lines()
+        .filter(line -> !line.isBlank())
+        .map(line -> "-- About: " + Printable.of(line))
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.Change;
+import dev.parley.client.GroupClient;
+import dev.parley.client.GroupInfo;
+import dev.parley.client.GroupInfo.Pin;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.store.FullMessage;
+import dev.parley.client.store.Position;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and changes the pinned messages of a group. The methods block. */
+record Pins(ChatReader reader, Hash group) {
+
+  /** The stamp of a message may be somewhat before its signed time. */
+  private static final long SKEW_MS = 60_000;
+
+  /** The id that this device shows for a pinned message, which may be that of another attempt. */
+  Hash idOf(Pin pin) {
+    return stored(pin).map(message -> message.posted().id()).orElse(pin.id());
+  }
+
+  private Optional<FullMessage> stored(Pin pin) {
+    return Optional.ofNullable(reader.storage.history().findUnchanged(group, pin.id()));
+  }
+
+  /** See {@link ChatClient#pinned}. */
+  List<ChatMessage> messages() {
+    Recipient chat = new Recipient.Group(group);
+    RuntimeException failure =
+        ChatReader.tryToFetch(() -> reader.catchUp(chat, false, 25, this::oldest));
+    if (failure != null && reader.client.knownGroupState(group) == null) {
+      throw failure;
+    }
+    StoreView view = reader.view();
+    return known().stream()
+        .flatMap(pin -> view.find(chat, pin.id()).stream())
+        .filter(ChatMessage::hasText)
+        .toList();
+  }
+
+  private List<Pin> known() {
+    GroupState state = reader.client.knownGroupState(group);
+    return GroupInfo.of(state, reader.client.knownGroupOps(group)).pins();
+  }
+
+  /** From where on the device needs the chat: later messages may edit or delete a pinned one. */
+  private Position oldest() {
+    return known().stream()
+        .map(pin -> Position.atTime(Math.max(0, pin.ts() - SKEW_MS)))
+        .reduce(Position.END, Position::orEarlier);
+  }
+
+  Receipt pin(Hash id) {
+    ChatMessage message =
+        reader
+            .find(new Recipient.Group(group), id)
+            .filter(ChatMessage::hasText)
+            .orElseThrow(
+                () -> new Malformed("there is no message " + id + " to pin in this group"));
+    return change(message.id(), List.of(new Pin(message.id(), message.posted().ts())));
+  }
+
+  Receipt unpin(Hash id) {
+    return change(idOf(new Pin(id, 0)), List.of());
+  }
+
+  /** It also drops the pins of erased messages: nobody sees them, so nobody would unpin them. */
+  private Receipt change(Hash dropped, List<Pin> added) {
+    GroupClient groups = reader.client.plain().groups();
+    List<MemberOp> ops = await(groups.ops(group));
+    List<Pin> pins = new ArrayList<>(added);
+    GroupInfo.of(GroupState.of(ops), ops).pins().stream()
+        .filter(pin -> !idOf(pin).equals(dropped))
+        .filter(pin -> stored(pin).filter(message -> message.posted().erased() != null).isEmpty())
+        .limit(GroupInfo.MAX_PINS - added.size())
+        .forEach(pins::add);
+    return await(groups.sender().send(group, Change.configure(GroupInfo.termsOf(pins))));
+  }
+}

@@ -1,0 +1,27 @@
+import { MAX_PINS } from '../../engine/protocol/group-info';
+import type { Chat, Message, Parley } from '../../model';
+import { canReply } from '../chat/read-only';
+import type { MenuItem } from '../components/menu';
+import { showToast } from '../components/toast';
+import { describeProblem } from '../shared/descriptions';
+import { problemOf } from '../shared/errors';
+import { t } from '../shared/texts';
+
+/** The entry in the menu of a message, for the admins of a group. */
+export function pinMessageAction(context: { parley: Parley; chat: Chat }, message: Message): MenuItem | undefined {
+  const { chat } = context;
+  const isSent = !['waiting', 'sending', 'failed'].includes(message.delivery?.state ?? '');
+  const isAdmin = chat.conversation.value.role === 'admin' && canReply(context);
+  if (message.content.type !== 'text' || !isSent || !isAdmin) return undefined;
+  const pins = chat.pins.value;
+  const isPinned = pins.some(({ id }) => id === message.id);
+  return {
+    icon: 'pin',
+    label: t(isPinned ? 'chat.unpin' : 'chat.pin'),
+    select: () =>
+      void chat.pin(message.id, !isPinned).then(
+        () => !isPinned && pins.length === MAX_PINS && showToast(t('pin.replaced', { limit: MAX_PINS })),
+        error => showToast(describeProblem(problemOf(error))),
+      ),
+  };
+}

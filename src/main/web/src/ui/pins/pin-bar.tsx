@@ -1,0 +1,35 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Chat, MessageId } from '../../model';
+import { Quote } from '../chat/quote';
+import { jumpToQuoted } from '../chat/quote-jump';
+import { Icon } from '../components/icon';
+import { describeFiles } from '../files/describe-files';
+import { t } from '../shared/texts';
+
+/** Shows one pinned message above the chat. A tap goes to it, and then the bar shows the next one. */
+export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {
+  const pins = chat.pins.value;
+  const [next, setNext] = useState<MessageId>();
+  const index = Math.max(
+    0,
+    pins.findIndex(({ id }) => id === next),
+  );
+  if (!pins[index]) return null;
+  const { id, author, text, files } = pins[index];
+  const jump = async (): Promise<void> => {
+    if (await jumpToQuoted(chat, undefined, id)) setNext(pins[index + 1]?.id);
+  };
+  return (
+    <div class="pin-bar">
+      <Icon name="pin" />
+      <Quote
+        author={undefined}
+        heading={pins.length > 1 ? t('pin.oneOf', { number: index + 1, total: pins.length }) : t('pin.message')}
+        text={author ? text || (files ? describeFiles(files) : '') : t('pin.load')}
+        files={files}
+        onClick={() => void jump()}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import type { Chat } from 'model';
+import { addressOf, arrivalsAt, closeAll, openGroup, person, previewIn, rowOf, say, texts } from './people';
+import { until } from './wait.mjs';
+
+after(closeAll);
+
+const idOf = (chat: Chat, text: string) => chat.messages.value[texts(chat).indexOf(text)]!.id;
+const hasPins = (chat: Chat, ...expected: string[]) =>
+  until(() => chat.pins.value.map(({ text }) => text).join() === expected.join(), `the pins ${expected}`);
+
+async function club(hasHistory: boolean) {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Club', [addressOf(ben)], hasHistory);
+  const [atAda, atBen] = await Promise.all([openGroup(ada, id), openGroup(ben, id)]);
+  await ben.people.accept(id);
+  return { ada, ben, id, atAda, atBen };
+}
+
+test('a sixth pin replaces the oldest, a pin follows edits and deletes, and none of it is unread', async () => {
+  const { ada, ben, id, atAda, atBen } = await club(false);
+  const arrivals = arrivalsAt(ben);
+  await say(atAda, ...'abcdef');
+  await until(() => arrivals.value.length === 6, 'the texts');
+
+  for (const text of 'abcdef') await atAda.pin(idOf(atAda, text), true);
+  await ada.groups.setDescription(id, 'Tuesdays');
+  await until(() => atBen.description.value === 'Tuesdays', 'the description');
+  await hasPins(atBen, ...'fedcb');
+  assert.deepEqual([rowOf(ben, id)!.unread, previewIn(ben, id), arrivals.value.length], [6, 'f', 6]);
+  await assert.rejects(atBen.pin(idOf(atBen, 'a'), true));
+
+  await atAda.edit(idOf(atAda, 'c'), { text: 'C' });
+  await atAda.delete([idOf(atAda, 'e')]);
+  await Promise.all([hasPins(atAda, ...'fdCb'), hasPins(atBen, ...'fdCb')]);
+  // The deleted one makes room.
+  await atAda.pin(idOf(atAda, 'a'), true);
+  await atAda.pin(idOf(atAda, 'd'), false);
+  await hasPins(atBen, ...'afCb');
+});
+
+test('a newcomer gets the description, and of the pins those that she may read', async () => {
+  const { ada, id, atAda } = await club(false);
+  const cem = await person('Cem');
+  await say(atAda, 'secret');
+  await ada.groups.setHistory(id, true);
+  await say(atAda, 'door code', ...Array.from({ length: 120 }, (_, i) => `chatter ${i}`));
+  for (const text of ['secret', 'door code']) await atAda.pin(idOf(atAda, text), true);
+  await ada.groups.setDescription(id, 'Tuesdays');
+
+  await ada.groups.add(id, [addressOf(cem)]);
+  const atCem = await openGroup(cem, id);
+  await cem.people.accept(id);
+  await until(() => atCem.description.value === 'Tuesdays' && atCem.pins.value[0], 'the description and the pins');
+  await until(() => texts(atCem).includes('chatter 119'), 'the history');
+  assert.equal(await atCem.showQuoted(atCem.pins.value[0]!.id, new AbortController().signal, () => undefined), 'shown');
+  await hasPins(atCem, 'door code');
+  assert.ok(!atCem.messages.value.some(({ content }) => content.type === 'pins' || content.type === 'description'));
+});
