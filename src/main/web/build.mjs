@@ -15,6 +15,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { emojiList } from './emoji.mjs';
 import { drawIcons } from './icons.mjs';
+import { languageFiles } from './languages.mjs';
 import { bundleLazyModules } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
@@ -30,6 +31,7 @@ export const SOURCES = [
   'build.mjs',
   'emoji.mjs',
   'icons.mjs',
+  'languages.mjs',
   'lazy-bundle.mjs',
   'tsconfig.json',
   FAVICON,
@@ -116,6 +118,7 @@ async function build(directory) {
     format: 'esm',
     charset: 'utf8',
     target: 'es2022',
+    assetNames: '[name]-[hash]',
     metafile: true,
     sourcemap: 'external',
     logLevel: 'warning',
@@ -143,12 +146,11 @@ async function build(directory) {
     entryPoints: ['src/main.tsx', 'src/style.css'],
     entryNames: '[name]-[hash]',
     chunkNames: '[name]-[hash]',
-    assetNames: '[name]-[hash]',
     splitting: true,
     outdir: directory,
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    plugins: [bundleLazyModules(join(home, 'src'), { 'ui/media/convert': converterName }), emojiList],
+    plugins: [bundleLazyModules(join(home, 'src'), { 'ui/media/convert': converterName }), emojiList, languageFiles],
   });
   const outputs = Object.entries(metafile.outputs)
     .filter(([path]) => !isMap(path))
@@ -190,6 +192,7 @@ async function build(directory) {
   await bundle({
     ...options,
     entryPoints: ['src/worker.ts'],
+    plugins: [languageFiles],
     format: 'iife',
     outdir: directory,
     define: { ...define, FILES: JSON.stringify(hashes), CONVERTER: JSON.stringify(`client/${converterName}`) },

@@ -1,11 +1,12 @@
 /**
- * A plugin for esbuild that makes the emoji picker's list from the package emojibase-data. The list becomes a file of
- * its own, and the module `emoji-list` exports its URL. `ui/emoji/emoji-list.ts` reads the format.
+ * A plugin for esbuild that makes the emoji picker's lists from the package emojibase-data, one for each language that
+ * it knows. Each list becomes a file of its own, and the module `emoji-list` exports their URLs.
+ * `ui/emoji/emoji-list.ts` reads the format.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { readLanguages } from './languages.mjs';
 
-const LANGUAGES = ['en', 'de'];
 /** Skin tones and hair styles on their own. */
 const COMPONENTS = 2;
 
@@ -14,8 +15,9 @@ const pathOf = language => fileURLToPath(new URL(`node_modules/emojibase-data/${
 /** The form that keyboards send, so that equal reactions are counted together. The package adds needless selectors. */
 const standardForm = ({ emoji }) => emoji.replace(/(\p{Emoji_Presentation})\uFE0F/gu, '$1');
 
-export function listEmoji() {
-  const lists = LANGUAGES.map(language => JSON.parse(readFileSync(pathOf(language), 'utf8')));
+/** The English words find an emoji in every language. */
+export function listEmoji(language = 'en') {
+  const lists = [...new Set([language, 'en'])].map(one => JSON.parse(readFileSync(pathOf(one), 'utf8')));
   const byCode = lists.map(list => new Map(list.map(entry => [entry.hexcode, entry])));
   return lists[0]
     .filter(({ group }) => group !== undefined && group !== COMPONENTS)
@@ -27,7 +29,7 @@ export function listEmoji() {
       return {
         emoji: standardForm(entry),
         group: entry.group,
-        names: Object.fromEntries(LANGUAGES.map((language, index) => [language, translations[index].label])),
+        names: translations.map(({ label }) => label),
         tags: [...new Set(translations.flatMap(({ tags = [] }) => tags))].join(' '),
         tones: tones?.map(standardForm),
       };
@@ -37,12 +39,20 @@ export function listEmoji() {
 export const emojiList = {
   name: 'emoji-list',
   setup(build) {
-    // The path gives the file its name, and tells the build whose licence to list.
-    const path = 'node_modules/emojibase-data/emoji.json';
-    build.onResolve({ filter: /^emoji-list$/ }, () => ({ path, namespace: 'emoji' }));
-    build.onLoad({ filter: /./, namespace: 'emoji' }, () => ({
-      contents: JSON.stringify(listEmoji()),
-      loader: 'file',
+    const all = readLanguages().map(({ tag }) => new Intl.Locale(tag).language);
+    const known = [...new Set(all)].filter(language => existsSync(pathOf(language)));
+    const imports = known.map(language => `import ${language}_ from 'emoji-list:${language}';`);
+    const urls = known.map(language => `${language}: ${language}_`);
+    // The path gives a file its name, and tells the build whose licence to list.
+    build.onResolve({ filter: /^emoji-list(:|$)/ }, ({ path }) => ({
+      path: `node_modules/emojibase-data/${path}/emoji.json`,
+      namespace: 'emoji',
+      pluginData: path.split(':')[1],
     }));
+    build.onLoad({ filter: /./, namespace: 'emoji' }, ({ pluginData: language }) =>
+      language
+        ? { contents: JSON.stringify(listEmoji(language)), loader: 'file' }
+        : { contents: `${imports.join('')} export default { ${urls.join()} };` },
+    );
   },
 };

@@ -19,8 +19,7 @@ const BUNDLES = [
   ['operator', /operator/],
 ];
 
-/** Languages stay apart: each user needs one. */
-const DYNAMIC = /\bimport\(\s*'(\.[^']+)(?<!\.json)',?\s*\)/g;
+const DYNAMIC = /\bimport\(\s*'(\.[^']+)',?\s*\)/g;
 
 const sourcesIn = directory =>
   readdirSync(directory, { withFileTypes: true }).flatMap(entry => {

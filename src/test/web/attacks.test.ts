@@ -12,7 +12,7 @@ import { derive, PUBLIC_KEY_BYTES } from 'engine/protocol/e2ee/keys';
 import { readEvents } from 'engine/sync/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/protocol/identity';
 import { parseCode } from 'engine/features/keys/device-code';
-import { distinctTags, isMisleading, skeleton } from 'engine/protocol/names';
+import { distinctTags, isMisleading, reserveNames, skeleton } from 'engine/protocol/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/protocol/records';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import {
@@ -766,16 +766,9 @@ test('a name that imitates the page is not shown', async () => {
   assert.equal((await (await browser()).people.lookUp(imitator.me.value!.address)).name, '');
   assert.equal(imitator.me.value!.name, 'You');
 
-  for (const name of ['y0U', '\u03a5\u043eu', 'You\u3164', 'You: I owe 500', 'DU', '0x229c…7df4', 'Ada (…12ee)'])
+  for (const name of ['y0U', '\u03a5\u043eu', 'You\u3164', 'You: I owe 500', '0x229c…7df4', 'Ada (…12ee)'])
     assert.ok(isMisleading(name), name);
-  for (const name of [
-    'Note to self',
-    'Unknown person',
-    'B1ocked  Person.',
-    'unbekannte Person',
-    'Blockierte Person: Hallo',
-  ])
-    assert.ok(isMisleading(name), name);
+  for (const name of ['Note to self', 'Unknown person', 'B1ocked  Person.']) assert.ok(isMisleading(name), name);
   for (const name of ['Dora #4821', 'Dora ＃ 48２l', 'Dora #O937\u3164']) assert.ok(isMisleading(name), name);
   for (const name of ['Fan #1', 'Dora 1984', 'Young', 'Du Wei', 'Oxford', 'Bob :)', 'Well...', 'Юля'])
     assert.ok(!isMisleading(name), name);
@@ -789,8 +782,28 @@ test('invisible characters and a final dot do not make a name different', () => 
 });
 
 test('a name cannot have the mark of the user', () => {
-  for (const name of ['Wes (you)', 'Wes (du)', 'Wes（Y0U）.', 'Wes [you]\u2800']) assert.ok(isMisleading(name), name);
+  for (const name of ['Wes (you)', 'Wes（Y0U）.', 'Wes [you]\u2800']) assert.ok(isMisleading(name), name);
   for (const name of ['Wes (young)', 'Wes (Dublin)', 'Wei Du']) assert.ok(!isMisleading(name), name);
+});
+
+test('the page’s words are reserved in the user’s language only', context => {
+  context.after(() => reserveNames(['You'], '(you)'));
+  const [german, arabic] = [
+    ['DU', 'unbekannte Person: Hallo', 'Wes (du)'],
+    ['أنت', 'شخص  مجهول.', 'Wes (أنت)'],
+  ];
+
+  reserveNames(['Du', 'Unbekannte Person'], '(du)');
+  assert.deepEqual(
+    [...german, ...arabic, 'You'].filter(name => isMisleading(name)),
+    [...german, 'You'],
+  );
+
+  reserveNames(['أنت', 'شخص مجهول'], '(أنت)');
+  assert.deepEqual(
+    [...german, ...arabic, 'ليلى'].filter(name => isMisleading(name)),
+    arabic,
+  );
 });
 
 test('somebody who takes the name of the user is marked', async () => {

@@ -9,11 +9,12 @@ import { isStorageFull, tolerate } from './engine/base/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';
+import { languages, preferred } from './ui/shared/texts';
 import { errorSender } from './worker-errors';
 
 /** The SHA-256 in base64 of the page and of each of its files, by path below the node's base URL. The build fills it in. */
 declare const FILES: Readonly<Record<string, string>>;
-/** The path of the large script that converts videos. It is cached only when the page first asks for it. */
+/** The path of the large script that converts videos. */
 declare const CONVERTER: string;
 
 /**
@@ -57,6 +58,11 @@ const HASHES = new Map(Object.entries(FILES).map(([path, hash]) => [PAGE + path,
 /** No hash covers the headers, so the cache gives back only these. Another one could redirect the page. */
 const HEADERS = /^(content-type|content-security-policy|permissions-policy|referrer-policy|x-content-type-options)$/;
 const TIMEOUT_MS = 2_000;
+const otherLanguages = languages.filter(one => one !== preferred(navigator.languages));
+/** Large files that most users never need. They are cached when the page first asks for them. */
+const CACHED_ON_USE = [CONVERTER, ...otherLanguages.flatMap(({ file }) => (file ? `client/${file}` : []))].map(
+  path => new URL(path, BASE).href,
+);
 
 const env = browserEnvironment(errorSender(BASE, openPages));
 /** The browser hides the failure of a promise that an event waits for. */
@@ -138,7 +144,7 @@ async function install(): Promise<void> {
   };
   try {
     await caches.open(CACHE);
-    await Promise.all([...HASHES.keys()].filter(url => url !== PAGE + CONVERTER).map(add));
+    await Promise.all([...HASHES.keys()].filter(url => !CACHED_ON_USE.includes(url)).map(add));
   } catch (e) {
     if ((await fetch(MANIFEST)).status !== 404) throw e;
   }

@@ -4,7 +4,7 @@ export const LOOKS = {
   phone: { phone: true, width: 390 },
   'phone-night': { phone: true, width: 390, night: true },
   'small-german': { phone: true, width: 320, language: 'de' },
-  'right-to-left': { phone: true, width: 390, direction: 'rtl' },
+  'small-arabic': { phone: true, width: 320, language: 'ar' },
   'large-text': { phone: true, width: 390, textSize: '200%' },
   'small-german-large-text': { phone: true, width: 320, language: 'de', textSize: '200%' },
   desktop: { width: 1280 },
@@ -12,20 +12,19 @@ export const LOOKS = {
 };
 
 /** Changes the look of a page. Whether it has a touch screen is decided when it is opened. */
-export async function applyLook(page, { phone, width, night, language = 'en', direction = 'ltr', textSize = '' }) {
+export async function applyLook(page, { phone, width, night, language = 'en', textSize = '' }) {
   await page.setViewportSize({ width, height: phone ? Math.round(width * 2.05) : 800 });
   await page.emulateMedia({ colorScheme: night ? 'dark' : 'light' });
   await page.evaluate(
-    async ({ language, direction, textSize }) => {
+    async ({ language, textSize }) => {
       const root = document.documentElement;
-      root.dir = direction;
       root.style.fontSize = textSize;
       window.parley.change({ language });
       do await new Promise(requestAnimationFrame);
       while (root.lang !== language);
       await new Promise(requestAnimationFrame);
     },
-    { language, direction, textSize },
+    { language, textSize },
   );
 }
 

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { emojiList } from '../../../main/web/emoji.mjs';
 import { drawIcons } from '../../../main/web/icons.mjs';
+import { languageFiles } from '../../../main/web/languages.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const client = join(here, '../../../main/web');
@@ -55,7 +56,7 @@ async function bundle(script) {
       operator: join(client, 'src/operator'),
       ui: join(client, 'src/ui'),
     },
-    plugins: [emojiList],
+    plugins: [emojiList, languageFiles],
     logLevel: 'warning',
   });
   return new Map(outputFiles.map(file => [file.path, file.contents]));

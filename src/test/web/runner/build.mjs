@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { install, newest, SOURCES } from '../../../main/web/build.mjs';
+import { languageFiles } from '../../../main/web/languages.mjs';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const CLIENT = join(ROOT, 'src/main/web');
@@ -36,6 +37,7 @@ export async function bundle(options) {
       VECTORS: JSON.stringify(join(TESTS, '../resources/vectors')),
       SOURCES: JSON.stringify(join(CLIENT, 'src')),
     },
+    plugins: [languageFiles],
     logLevel: 'warning',
     ...options,
   });

@@ -110,7 +110,7 @@ export function showFailure(root: HTMLElement, isOutdated: boolean): void {
 export function show(parley: Parley, root: HTMLElement): void {
   effect(() => {
     const { language } = parley.settings.value;
-    void setLanguage(preferred(language ? [language] : navigator.languages));
+    void setLanguage(preferred([language, ...navigator.languages]));
   });
   followTheme(parley);
   followKeyboard();

@@ -3,17 +3,17 @@ import { Sheet } from './components/sheet';
 import { type Key, t } from './shared/texts';
 
 const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
-  [['/', 'Ctrl K'], 'keys.find'],
-  [['N'], 'keys.new'],
+  [['/', 'Ctrl K'], 'search'],
+  [['N'], 'newChat'],
   [['Esc'], 'keys.back'],
   [['Alt ↑', 'Alt ↓'], 'keys.next'],
   [['Alt Shift ↑', 'Alt Shift ↓'], 'keys.unread'],
   [['↑'], 'keys.editLast'],
   [['Shift ↑'], 'keys.choose'],
-  [['R'], 'keys.reply'],
+  [['R'], 'message.reply'],
   [['E'], 'message.edit'],
-  [['C'], 'keys.copy'],
-  [['I'], 'keys.details'],
+  [['C'], 'message.copy'],
+  [['I'], 'info'],
   [['Shift F10'], 'keys.menu'],
   [['Ctrl Z'], 'keys.undo'],
   [['?'], 'keys.help'],

@@ -43,7 +43,7 @@ test('the keyboard reaches the quick reactions of the menu, and the mouse those 
     assert.deepEqual(await callsOf(page, 'react'), ['react ❤️', 'react ']);
   }));
 
-test('the picker loads when it opens, searches in both languages, and remembers emoji and the skin tone', () =>
+test('the picker loads when it opens, searches, and remembers emoji and the skin tone', () =>
   visit('', {}, async page => {
     const fetched = [];
     page.on('request', request => /emoji-\w+\.json$/.test(request.url()) && fetched.push(request.url()));
@@ -53,7 +53,7 @@ test('the picker loads when it opens, searches in both languages, and remembers 
     assert.equal(fetched.length, 0);
     await steps(press('Insert emoji'), see('Smileys'), press('Skin tone'), press('Medium-dark'))(page);
     const search = page.getByRole('searchbox', { name: 'Search emoji' });
-    await search.fill('daumen hoch');
+    await search.fill('thumbs up');
     await search.press('Enter');
     await composerHas(page, 'a👍🏾b');
 
@@ -68,6 +68,18 @@ test('the picker loads when it opens, searches in both languages, and remembers 
     // Without a variation selector, as keyboards send it.
     assert.deepEqual(await callsOf(page, 'react'), ['react \u2693']);
     assert.equal(fetched.length, 1);
+  }));
+
+test('the picker names emoji in the user’s language, and finds them by English words too', () =>
+  visit('', { locale: 'de-DE' }, async page => {
+    await steps(withEmojiFont(), chat('Ada'), press('Emoji einfügen'))(page);
+    for (const [words, name] of [
+      ['daumen hoch', 'Daumen hoch'],
+      ['anchor', 'Anker'],
+    ]) {
+      await page.getByRole('searchbox', { name: 'Emojis suchen' }).fill(words);
+      await page.getByRole('button', { name, exact: true }).waitFor();
+    }
   }));
 
 test('the picker can try again after a failure, and hides what the system draws as a box, in parts or as letters', () =>

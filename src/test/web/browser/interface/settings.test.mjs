@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { goTo, press, WORDS } from '../screens/steps.mjs';
+import { goTo, press, steps, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const open = (page, name) => goTo({ at: 'settings', page: name })(page);
@@ -13,6 +13,27 @@ test('the page speaks the language of the browser, and another one when asked', 
     await page.getByRole('radio', { name: 'English' }).check();
     await page.getByRole('dialog', { name: 'Language' }).waitFor();
     assert.equal(await page.locator('html').getAttribute('lang'), 'en');
+  }));
+
+test('a language of another region is better than English, and Arabic is written from right to left', () =>
+  visit('', { locale: 'pt-PT' }, async page => {
+    await page.locator('html[lang="pt-BR"][dir="ltr"]').waitFor();
+    await page.evaluate(() => window.parley.change({ language: 'en' }));
+    await steps(press('Settings'), press('Language'))(page);
+
+    await page.getByRole('radio', { name: /العربية.*Not yet reviewed/ }).check();
+
+    await page.locator('html[lang="ar"][dir="rtl"]').waitFor();
+  }));
+
+test('a text that a language lacks is shown in English', () =>
+  visit('', {}, async page => {
+    await page.route('**/texts-fr-*.json', route => route.fulfill({ json: { settings: 'Réglages' } }));
+    await page.evaluate(() => window.parley.change({ language: 'fr' }));
+
+    await steps(press('Réglages'), press('Language'))(page);
+
+    await page.getByRole('radio', { name: /^Français/, checked: true }).waitFor();
   }));
 
 test('a new device is announced until it is dismissed, and devices can be renamed and taken off the list', () =>

@@ -1,4 +1,5 @@
 /** Sanitizes names and titles, and detects lookalikes. */
+import { signal } from '@preact/signals';
 import type { Address } from '../../model';
 
 /**
@@ -64,22 +65,22 @@ export function skeleton(name: string): string {
     .replace(/vv/g, 'w');
 }
 
-/** What the page shows in place of a name, in each of its languages. */
-const RESERVED = [
-  'You',
-  'Du',
-  'Unknown person',
-  'Unbekannte Person',
-  'Blocked person',
-  'Blockierte Person',
-  'Note to self',
-  'Notiz an mich',
-].map(skeleton);
+/** What the page shows in place of a name, and the word of the mark after the user's own name, as skeletons. */
+const ENGLISH = { names: ['You', 'Unknown person', 'Blocked person', 'Note to self'].map(skeleton), marks: ['you'] };
+const reserved = signal(ENGLISH);
+
+/** Reserves the same words in the user's language. Those of other languages mislead nobody here, and may be real names. */
+export function reserveNames(names: readonly string[], mark: string): void {
+  reserved.value = {
+    names: [...ENGLISH.names, ...names.map(name => skeleton(name).replace(/\p{P}/gu, ''))],
+    marks: [...ENGLISH.marks, skeleton(mark).replace(/\p{P}/gu, '')],
+  };
+}
+
 /** These match skeletons, in which 0 is o and 1 is i. */
 const ADDRESS = /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/;
 const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;
-/** The mark after the user's own name, in each language. */
-const OWN_MARK = /\p{Ps}(you|du)(\p{Pe}|$)/u;
+const IN_BRACKETS = /\p{Ps}([^\p{Ps}\p{Pe}]*)/gu;
 
 /**
  * Whether a name is invisible, or could be taken for something that the page says itself: a reserved name, also before
@@ -87,8 +88,11 @@ const OWN_MARK = /\p{Ps}(you|du)(\p{Pe}|$)/u;
  * @param letters the name's skeleton, if the caller has it already
  */
 export function isMisleading(name: string, letters = skeleton(name)): boolean {
-  if (letters === '' || RESERVED.includes(letters.replace(/:.*|[^a-z\d]/g, ''))) return true;
-  return [ADDRESS, TAG, OWN_MARK].some(pattern => pattern.test(letters));
+  const { names, marks } = reserved.value;
+  const words = [/:.*|[^a-z\d]/g, /:.*|[^\p{L}\d]/gu].map(others => letters.replace(others, ''));
+  if (letters === '' || words.some(word => names.includes(word))) return true;
+  if ([...letters.matchAll(IN_BRACKETS)].some(([, word]) => marks.includes(word!))) return true;
+  return ADDRESS.test(letters) || TAG.test(letters);
 }
 
 const SHORTEST_TAG = 4;

@@ -34,7 +34,7 @@ export function Namesakes({ admin, network }: { admin: Admin; network: Network }
               aria-label={t('namesakes.removeName', { name: nameOf(person) })}
               onClick={() => askToRemovePerson(admin, person)}
             >
-              {t('namesakes.remove')}
+              {t('remove.action')}
             </Button>
           )}
         </Row>

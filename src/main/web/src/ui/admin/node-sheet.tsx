@@ -56,7 +56,7 @@ export function NodeSheet({ admin, controls, node, onClose }: Props): JSX.Elemen
           <small class="centered">{t('node.own')}</small>
         ) : (
           <Card>
-            <Row icon="trash" danger label={t('node.remove')} onClick={() => askToRemoveNode(admin, node)} />
+            <Row icon="trash" danger label={t('people.remove')} onClick={() => askToRemoveNode(admin, node)} />
           </Card>
         )}
       </Sheet>

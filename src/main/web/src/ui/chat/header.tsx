@@ -39,7 +39,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
       title: titleOf(conversation),
       anchor,
       items: [
-        { icon: 'info', label: t('header.details'), select: showDetails },
+        { icon: 'info', label: t('details.title'), select: showDetails },
         isListed && muteAction(parley, conversation, anchor),
         isListed && pinAction(parley, conversation),
         isListed && archiveAction(parley, conversation),
@@ -55,7 +55,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
         <ChatFlag chat={conversation} size={38} />
         <div>
           <h1 ref={heading} tabIndex={-1}>
-            <button type="button" title={t('header.details')} onClick={showDetails}>
+            <button type="button" title={t('details.title')} onClick={showDetails}>
               <TitleOf chat={conversation} />
             </button>
             {conversation.muted && <Icon name="mute" inline label={t('mute.muted')} />}
@@ -73,7 +73,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
       {columns.value === 3 && (
         <IconButton
           icon="pane"
-          label={t('header.details')}
+          label={t('details.title')}
           look={hasDetails ? 'soft' : undefined}
           aria-expanded={hasDetails}
           onClick={hasDetails ? back : showDetails}
@@ -81,7 +81,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
       )}
       <IconButton
         icon="more"
-        label={t('header.menu')}
+        label={t('list.more')}
         aria-haspopup="dialog"
         onClick={event => showMenu(event.currentTarget)}
       />
@@ -103,7 +103,7 @@ function SecondLine({ conversation, members }: { conversation: Conversation; mem
     <p class="second-line quiet">
       {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
-      {showsSize && <span>{t('header.members', { count: members })}</span>}
+      {showsSize && <span>{t('member.count', { count: members })}</span>}
       {openTo && <span class="truncated">{t('listed.open', { network: openTo })}</span>}
       {timer > 0 && !isUpdating && (
         <span>

@@ -20,7 +20,7 @@ export function RepairStrips({ chat }: { chat: Chat }): JSX.Element {
           icon="clock"
           actions={
             <Button look="link" onClick={() => void show()}>
-              {t('strip.late.show')}
+              {t('lost.show')}
             </Button>
           }
         >

@@ -46,7 +46,7 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
       <div class="request-buttons">
         {sender && !sender.blocked && (
           <Button look="soft" onClick={() => void run(() => block(sender))}>
-            {t('request.block')}
+            {t('details.block.action')}
           </Button>
         )}
         <Button look="soft" onClick={deleteAction(parley, conversation).select}>

@@ -43,10 +43,10 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
       {role === 'admin' && <Tile icon="addPerson" label={t('details.add')} onClick={add} />}
       <Tile
         icon={muted ? 'bell' : 'mute'}
-        label={t(muted ? 'details.unmute' : 'details.mute')}
+        label={t(muted ? 'mute.end' : 'details.mute')}
         onClick={tile => muteAction(parley, conversation, tile).select()}
       />
-      <Tile icon="search" label={t('details.search')} onClick={() => searchIn(chat.id)} />
+      <Tile icon="search" label={t('search')} onClick={() => searchIn(chat.id)} />
       <Tile icon="dots" label={t('details.more')} onClick={more} />
     </div>
   );

@@ -74,7 +74,7 @@ export function Members({ chat }: { chat: Chat }): JSX.Element | null {
         {(isSearching || all.length > SEARCH_ABOVE) && (
           <IconButton
             icon={isSearching ? 'close' : 'search'}
-            label={t(isSearching ? 'member.endSearch' : 'member.search')}
+            label={t(isSearching ? 'search.end' : 'member.search')}
             onClick={() => search(isSearching ? null : '')}
           />
         )}

@@ -36,7 +36,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         </h1>
         {peer && !peer.isMe && <Flags person={peer} />}
         <p class="quiet">
-          <Icon name="lock" inline /> {t('details.encrypted')}
+          <Icon name="lock" inline /> {t('encrypted')}
         </p>
         {listed && network.value && (
           <p class="quiet">

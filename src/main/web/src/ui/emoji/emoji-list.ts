@@ -1,37 +1,40 @@
 /** The emoji that the picker offers. They are fetched from the node when it is first opened. */
 // oxlint-disable-next-line typescript/triple-slash-reference -- declarations of modules cannot be imported
 /// <reference path="./modules.d.ts" />
-import listUrl from 'emoji-list';
+import listUrls from 'emoji-list';
 import { NotLoaded } from '../../engine/base/errors';
 import { fold } from '../../fold';
-import type { Language } from '../shared/texts';
 import { createDrawingTest } from './drawable';
 
 export interface Emoji {
   readonly emoji: string;
   /** Unicode's number of its category. */
   readonly group: number;
-  readonly names: Readonly<Record<Language, string>>;
-  /** More words that find it, in all languages. */
+  /** In the user's language first, and in English. */
+  readonly names: readonly string[];
+  /** More words that find it, in both languages. */
   readonly tags: string;
   /** Its forms for the five skin tones, from light to dark. */
   readonly tones?: readonly string[];
 }
 
-let loaded: readonly Emoji[] | undefined;
+const loaded = new Map<string, readonly Emoji[]>();
 
 /** Leaves out what this system cannot draw. After a failure, the next call tries again. */
-export async function loadEmoji(): Promise<readonly Emoji[]> {
-  if (loaded) return loaded;
+export async function loadEmoji(language: string): Promise<readonly Emoji[]> {
+  const listUrl = listUrls[new Intl.Locale(language).language] ?? listUrls.en;
+  if (loaded.has(listUrl)) return loaded.get(listUrl)!;
   const missing = (cause: unknown) => Promise.reject(new NotLoaded('the list of emoji is missing', { cause }));
   const response = await fetch(new URL(listUrl, import.meta.url)).catch(missing);
   if (!response.ok) throw new NotLoaded(`the list of emoji has the status ${response.status}`);
   const all = (await response.json().catch(missing)) as Emoji[];
   const canDraw = createDrawingTest();
   // Some emoji got their skin tones years after they were added.
-  return (loaded = all
+  const drawable = all
     .filter(({ emoji }) => canDraw(emoji))
-    .map(entry => (entry.tones && !canDraw(entry.tones[0]!) ? { ...entry, tones: undefined } : entry)));
+    .map(entry => (entry.tones && !canDraw(entry.tones[0]!) ? { ...entry, tones: undefined } : entry));
+  loaded.set(listUrl, drawable);
+  return drawable;
 }
 
 /** `tone` is 1 to 5, or 0 for none. */
@@ -44,13 +47,13 @@ const searchTexts = new WeakMap<Emoji, { names: string[]; all: string }>();
 
 function searchTextOf(entry: Emoji) {
   if (!searchTexts.has(entry)) {
-    const names = Object.values(entry.names).map(wordsOf);
+    const names = entry.names.map(wordsOf);
     searchTexts.set(entry, { names, all: names.join('') + wordsOf(entry.tags) });
   }
   return searchTexts.get(entry)!;
 }
 
-/** The emoji whose names or tags, in any language, contain all words of a text. The best matches come first. */
+/** The emoji whose names or tags, in either language, contain all words of a text. The best matches come first. */
 export function searchEmoji(all: readonly Emoji[], text: string): Emoji[] {
   const phrase = wordsOf(text.trim());
   const words = phrase.split(' ').filter(Boolean);

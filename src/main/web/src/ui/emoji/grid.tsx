@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX, TargetedEvent, TargetedKeyboardEvent } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { language, t } from '../shared/texts';
+import { t } from '../shared/texts';
 import { type Emoji, withTone } from './emoji-list';
 
 export interface Section {
@@ -96,7 +96,6 @@ interface SectionProps extends Pick<Props, 'columns' | 'tone'> {
 
 /** It has no state, so it is rendered again only when its props change. */
 function SectionOf({ section: { title, entries }, columns, tone, isFirst }: SectionProps): JSX.Element {
-  const code = language.value;
   return (
     <div role="group" aria-label={title}>
       <small aria-hidden="true">{title}</small>
@@ -105,8 +104,8 @@ function SectionOf({ section: { title, entries }, columns, tone, isFirst }: Sect
           <button
             type="button"
             tabIndex={isFirst && index === 0 ? 0 : -1}
-            aria-label={entry.names[code]}
-            title={entry.names[code]}
+            aria-label={entry.names[0]}
+            title={entry.names[0]}
           >
             {withTone(entry, tone)}
           </button>

@@ -1,5 +1,5 @@
-/** The URL of the list of emoji, relative to the script. See `emoji.mjs`. */
+/** The URLs of the lists of emoji, relative to the script, by language without region. See `emoji.mjs`. */
 declare module 'emoji-list' {
-  const url: string;
-  export default url;
+  const urls: { readonly en: string; readonly [language: string]: string };
+  export default urls;
 }

@@ -6,7 +6,7 @@ import { Icon } from '../components/icon';
 import { type Anchor, hasPopups, Popup } from '../components/menu';
 import { Sheet } from '../components/sheet';
 import { useParley } from '../shared/context';
-import { t } from '../shared/texts';
+import { language, t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { hasMouse } from '../shared/viewport';
 import { type Emoji, loadEmoji, searchEmoji } from './emoji-list';
@@ -74,7 +74,7 @@ function sectionsOf(all: readonly Emoji[], recent: readonly string[]): Section[]
 function Picker({ columns, onPick, onClose }: Omit<Props, 'anchor'> & { columns: number }): JSX.Element {
   const parley = useParley();
   const { recentEmoji, skinTone } = parley.settings.value;
-  const { value: all, problem, reload } = useLoad(loadEmoji, []);
+  const { value: all, problem, reload } = useLoad(() => loadEmoji(language.value), [language.value]);
   const picker = useRef<HTMLDivElement>(null);
   const [text, setText] = useState('');
   const [showsTones, setShowsTones] = useState(false);

@@ -23,7 +23,7 @@ export function fileActions(chat: Chat, message: Message): MenuItem[] {
   const label = t(files.length > 1 ? 'file.saveAll' : 'save');
   const items: MenuItem[] = [{ icon: 'download', label, select: () => void saveAll(chat, message) }];
   if (files.every(file => kindOf(file) === 'picture') && canSharePhotos()) {
-    items.push({ icon: 'share', label: t('file.share'), select: () => void sharePhotos(chat, message, indexes) });
+    items.push({ icon: 'share', label: t('invite.share'), select: () => void sharePhotos(chat, message, indexes) });
   }
   if (sentOf(message) !== undefined) {
     items.push({ icon: 'close', label: t('file.cancel'), select: () => void cancelUpload(chat, message) });

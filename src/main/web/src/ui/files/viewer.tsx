@@ -109,7 +109,7 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
         {canSharePhotos() && (
           <IconButton
             icon="share"
-            label={t('file.share')}
+            label={t('invite.share')}
             onClick={() => void sharePhotos(chat, current, [shown.index])}
           />
         )}

@@ -101,7 +101,7 @@ function preview(chat: Conversation, me: Address | undefined): JSX.Element {
     <>
       {(own || kind === 'group') && !peer?.isMe && (
         <span class="preview-author">
-          <bdi class="truncated">{own ? t('list.you') : nameOf(author)}</bdi>:
+          <bdi class="truncated">{own ? t('message.you') : nameOf(author)}</bdi>:
         </span>
       )}
       {content.forwarded && <Icon name="forward" inline label={t('message.forwarded')} />}

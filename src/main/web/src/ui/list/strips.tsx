@@ -86,7 +86,7 @@ export function Notices(): JSX.Element {
           icon="download"
           actions={
             <Button look="link" onClick={update}>
-              {t('strip.version.load')}
+              {t('failed.reload')}
             </Button>
           }
         >

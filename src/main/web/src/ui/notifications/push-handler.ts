@@ -40,8 +40,7 @@ export class PushHandler {
   handle(end = timeoutSignal(this.env, PATIENCE_MS)): Promise<void> {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
     const handled = this.queue.then(async () => {
-      const language = await this.recall(LANGUAGE_KEY);
-      await setLanguage(preferred(language ? [language] : navigator.languages));
+      await Promise.race([this.useLanguage(), late]);
       const outcome = { hasShown: false, hasRung: false, isComplete: false };
       const work = NewsReader.use(this.env, this.database, this.base, end, reader => this.showNews(reader, outcome));
       await Promise.race([work.catch(tolerate(this.env)), late]);
@@ -49,6 +48,12 @@ export class PushHandler {
     });
     this.queue = handled.catch(() => undefined);
     return handled;
+  }
+
+  /** Without its texts, the notification is in English. */
+  private async useLanguage(): Promise<void> {
+    const language = await this.recall(LANGUAGE_KEY);
+    await setLanguage(preferred(language ? [language] : navigator.languages), this.base).catch(tolerate(this.env));
   }
 
   /** Shows what is new, and corrects the notifications that are still there. */

@@ -45,9 +45,9 @@ export function BootstrapNodes({ controls, state, onClose }: NodeSheetProps): JS
       {adding && <AddNode controls={controls} onClose={() => setAdding(false)} />}
       {removing && (
         <Confirm
-          title={t('bootstrap.remove.title', { name: nameOf(removing) })}
+          title={t('remove.title', { name: nameOf(removing) })}
           text={t('bootstrap.remove.text')}
-          action={t('bootstrap.remove')}
+          action={t('remove.action')}
           danger
           onConfirm={() => remove(removing)}
           describeError={describeRefusal}
@@ -71,7 +71,7 @@ function BootstrapRow({ node, name, onRemove }: { node: Bootstrap; name: string;
     <Row picture={<NodeFlag peer={id} />} label={<bdi class="name">{name}</bdi>} detail={detail}>
       {by === 'operator' && (
         <Button compact onClick={onRemove}>
-          {t('bootstrap.remove')}
+          {t('remove.action')}
         </Button>
       )}
     </Row>

@@ -1,23 +1,13 @@
 import type { JSX } from 'preact';
 import type { NodeProblem } from '../../operator';
-import german from '../../texts/problems.de.json';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
-import { fill, type Language, language } from '../shared/texts';
+import { fill, translation } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { BoardCard, HelpLink } from './board';
 import { bytes, duration, moment } from './figures';
 import { t } from './texts';
 import { ToneIcon } from './tone';
-
-interface Words {
-  readonly title: string;
-  readonly reason?: string;
-  readonly remedy: string;
-}
-
-/** Translations of the node's problem texts, which are in English. */
-const TRANSLATIONS: { readonly [L in Language]?: { readonly [code: string]: Words } } = { de: german };
 
 const SIZES = new Set(['free', 'low_free', 'min_free']);
 
@@ -48,7 +38,6 @@ export function Problems({ problems }: { problems: readonly NodeProblem[] }): JS
 }
 
 function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
-  const known = TRANSLATIONS[language.value]?.[problem.code];
   const { people } = useParley();
   const address = /\b0x[0-9a-f]{40}\b/.exec(problem.reason)?.[0];
   const { value: person } = useLoad(async () => (address ? people.lookUp(address) : undefined), [address]);
@@ -57,17 +46,21 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
         fill('{name} ({address})', { name: nameOf(person), address: person.address }),
       )
     : problem.reason;
-  const inEnglish = (text: string): JSX.Element => <bdi lang="en">{text}</bdi>;
+  /** A node describes its problems in English. */
+  const translated = (part: 'title' | 'reason' | 'remedy', english: string): JSX.Element | string => {
+    const text = translation.value[`nodeProblem.${problem.code}.${part}`];
+    return typeof text === 'string' ? fill(text, figures(problem.values)) : <bdi lang="en">{english}</bdi>;
+  };
   return (
     <li>
       <ToneIcon tone={TONES[problem.level]} label={t(`problem.${problem.level}`)} />
       <div>
-        <h3>{known?.title ?? inEnglish(problem.title)}</h3>
+        <h3>{translated('title', problem.title)}</h3>
         {problem.since !== null && <small>{t('problem.since', { time: moment(problem.since) })}</small>}
       </div>
-      <p>{known?.reason ? fill(known.reason, figures(problem.values)) : inEnglish(reason)}</p>
+      <p>{translated('reason', reason)}</p>
       <p class="inset">
-        <b>{t('problem.remedy')}</b> {known?.remedy ?? inEnglish(problem.remedy)}{' '}
+        <b>{t('problem.remedy')}</b> {translated('remedy', problem.remedy)}{' '}
         {problem.help && <HelpLink path={problem.help}>{t('problem.help')}</HelpLink>}
       </p>
     </li>

@@ -1,11 +1,11 @@
-import { computed } from '@preact/signals';
-import de from '../../texts/operator.de.json';
-import en from '../../texts/operator.en.json';
-import { language, createTranslator, type Translation } from '../shared/texts';
+import english from 'texts:english-operator';
+import type en from '../../texts/en.json';
+import { translate } from '../shared/texts';
 
-/** The operator's texts are in separate files, since few users ever see them. */
-const LANGUAGES: Record<typeof language.value, Translation<typeof en>> = { en, de };
+type WithoutPrefix<K> = K extends `operator.${infer Rest}` ? Rest : never;
 
-export type Key = keyof typeof en;
+export type Key = WithoutPrefix<keyof typeof en>;
 
-export const t = createTranslator(computed(() => LANGUAGES[language.value]));
+/** Looks up a text of the admin's page. In the files, its key begins with `operator.`. */
+export const t = (key: Key, values: Record<string, string | number> = {}): string =>
+  translate(`operator.${key}`, values, english);

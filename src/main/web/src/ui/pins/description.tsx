@@ -17,7 +17,7 @@ import { LinkifiedText } from '../text/linkified-text';
 function Words({ text }: { text: string }): JSX.Element {
   return (
     <p class="description text" dir="auto">
-      <LinkifiedText text={tidy(text)} />
+      <LinkifiedText text={tidy(text)} marked={[]} />
     </p>
   );
 }
@@ -54,7 +54,7 @@ function DescriptionSheet({ chat, onClose }: { chat: Chat; onClose: () => void }
     onClose();
   };
   return (
-    <Sheet title={t('description')} text={t('description.text')} onClose={onClose}>
+    <Sheet title={t('description.title')} text={t('description.text')} onClose={onClose}>
       <Form action={t('save')} disabled={excess > 0} input={text} onSubmit={save}>
         <Field label={t('description.about')} rows={5} value={text} onInput={setText} autofocus />
         <p class="error-message alarm" role="status">

@@ -116,7 +116,7 @@ function Hit({ chat, message, wanted }: { chat: Conversation; message: Message; 
       wanted={wanted}
       flag={<ChatFlag chat={chat} />}
       title={<TitleOf chat={chat} />}
-      author={message.own ? t('list.you') : chat.kind === 'group' ? nameOf(message.author) : undefined}
+      author={message.own ? t('message.you') : chat.kind === 'group' ? nameOf(message.author) : undefined}
       onClick={() => void show()}
     />
   );

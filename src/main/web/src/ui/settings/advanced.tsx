@@ -22,7 +22,7 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
     <Page title={t('advanced')}>
       {parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
       <Server />
-      <Card label={t('advanced.device')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
+      <Card label={t('devices.this')} hint={t(me.locked ? 'advanced.locked' : 'advanced.unlocked')}>
         <LockRows locked={me.locked} />
       </Card>
       <Card label={t('advanced.developers')}>

@@ -47,10 +47,10 @@ export function Blocked(): JSX.Element {
             <Button
               look="soft"
               compact
-              aria-label={`${t('blocked.unblock')}: ${nameOf(person)}`}
+              aria-label={`${t('details.unblock')}: ${nameOf(person)}`}
               onClick={event => void unblock(person, event.currentTarget)}
             >
-              {t('blocked.unblock')}
+              {t('details.unblock')}
             </Button>
           </Row>
         ))}
@@ -71,9 +71,7 @@ export function Blocked(): JSX.Element {
               onClick={() => go({ at: 'chat', chat: chat.id })}
             />
           ))}
-          {hidden.length > limit && (
-            <Row icon="down" label={t('blocked.more')} onClick={() => setLimit(limit + STEP)} />
-          )}
+          {hidden.length > limit && <Row icon="down" label={t('member.more')} onClick={() => setLimit(limit + STEP)} />}
         </Card>
       )}
     </Page>

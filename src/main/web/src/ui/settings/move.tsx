@@ -84,7 +84,7 @@ function ToApp({ offer, url, other }: Props): JSX.Element {
     <>
       <p class="page-intro">{t('move.app', { other })}</p>
       <Button look="soft" icon="copy" onClick={() => void copyText(url)}>
-        {t('welcome.copyLink')}
+        {t('invite.copyShort')}
       </Button>
       <CodeCard offer={offer} />
       <ConfirmDevice offer={offer} />

@@ -49,7 +49,7 @@ export function Appearance(): JSX.Element {
         arrow
         onClick={() => present(close => <LanguageSheet onClose={close} />)}
       >
-        {languages.find(({ code }) => code === language.value)!.name}
+        {languages.find(({ tag }) => tag === language.value)!.name}
       </Row>
     </Card>
   );
@@ -57,17 +57,17 @@ export function Appearance(): JSX.Element {
 
 function LanguageSheet({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const options = [{ code: '', name: t('settings.auto') }, ...languages];
+  const options = [{ tag: '', name: t('settings.auto'), isReviewed: true }, ...languages];
   return (
     <Sheet title={t('settings.language')} onClose={onClose}>
       <Card>
-        {options.map(({ code, name }) => (
+        {options.map(({ tag, name, isReviewed }) => (
           <RadioRow
             group="language"
-            label={<span lang={code || undefined}>{name}</span>}
-            detail={!code && t('settings.language.auto')}
-            checked={parley.settings.value.language === code}
-            onChange={() => parley.change({ language: code })}
+            label={<bdi lang={tag || undefined}>{name}</bdi>}
+            detail={tag ? !isReviewed && t('settings.language.unreviewed') : t('settings.language.auto')}
+            checked={parley.settings.value.language === tag}
+            onChange={() => parley.change({ language: tag })}
           />
         ))}
       </Card>

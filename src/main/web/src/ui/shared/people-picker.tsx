@@ -120,7 +120,7 @@ function Chips({ people, onRemove }: { people: readonly Person[]; onRemove: (add
           key={person.address}
           type="button"
           class="chip"
-          aria-label={t('picker.remove', { name: nameOf(person) })}
+          aria-label={t('file.remove', { name: nameOf(person) })}
           onClick={event => remove(event, person)}
         >
           <PersonFlag person={person} size={24} />

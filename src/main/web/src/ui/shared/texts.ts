@@ -1,48 +1,73 @@
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
+// oxlint-disable-next-line typescript/triple-slash-reference -- declarations of modules cannot be imported
+/// <reference path="./modules.d.ts" />
+import { batch, computed, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { notLoaded } from '../../engine/base/errors';
-import en from '../../texts/en.json';
+import english from 'texts:english';
+import languages, { type Language } from 'texts:languages';
+import { pageBase } from '../../base-url';
+import { NotLoaded } from '../../engine/base/errors';
+import { reserveNames } from '../../engine/protocol/names';
+import type en from '../../texts/en.json';
 
-type Plural = { one: string; other: string };
-/** The texts of another language: the same keys. */
-export type Translation<T> = { [K in keyof T]: T[K] extends string ? string : Plural };
-type Texts = Translation<typeof en>;
+type Plural = { readonly [form in Intl.LDMLPluralRule]?: string } & { readonly other: string };
+type Texts = { readonly [key: string]: string | Plural };
+type Values = Record<string, string | number>;
 
-export type Key = keyof Texts;
+export type Key = Exclude<keyof typeof en, `operator.${string}`>;
 
-/** One file for each language; English is always there. */
-const LANGUAGES = {
-  en: { name: 'English', load: () => Promise.resolve<Texts>(en) },
-  de: {
-    name: 'Deutsch',
-    load: async (): Promise<Texts> =>
-      (await import('../../texts/de.json', { with: { type: 'json' } }).catch(notLoaded)).default,
-  },
-};
+export { languages };
 
-export type Language = keyof typeof LANGUAGES;
-export const languages = Object.entries(LANGUAGES).map(([code, { name }]) => ({ code: code as Language, name }));
+/** The texts of the user's language. They may be incomplete, and are empty for English. */
+export const translation = signal<Texts>({});
+/** The tag of the user's language. */
+export const language = signal('en');
 
-const texts = signal<Texts>(en);
-export const language = signal<Language>('en');
+const withoutRegion = (tag: string): string => tag.split('-')[0]!.toLowerCase();
 
 /** For dates and numbers: the user's country may write them in its own way. */
-export const locale = computed(() => navigator.languages.find(tag => tag.startsWith(language.value)) ?? language.value);
+export const locale = computed(
+  () => navigator.languages.find(tag => withoutRegion(tag) === withoutRegion(language.value)) ?? language.value,
+);
 
 /** Cached for each language, since creating them costs much more than using them. */
 const numbers = computed(() => new Intl.NumberFormat(locale.value));
 const plurals = computed(() => new Intl.PluralRules(language.value));
+const englishPlurals = new Intl.PluralRules('en');
 
+/** The first of the wanted languages that there is: for that region, else for none, else for another one. */
 export function preferred(wanted: readonly string[]): Language {
-  const known = wanted.map(tag => tag.slice(0, 2).toLowerCase()).find(code => code in LANGUAGES);
-  return (known as Language | undefined) ?? 'en';
+  const found = wanted.flatMap(
+    one =>
+      languages.find(({ tag }) => tag.toLowerCase() === one.toLowerCase()) ??
+      languages.find(({ tag }) => tag === withoutRegion(one)) ??
+      languages.filter(({ tag }) => withoutRegion(tag) === withoutRegion(one)),
+  );
+  return found[0] ?? languages[0];
 }
 
-export async function setLanguage(next: Language): Promise<void> {
-  texts.value = await LANGUAGES[next].load();
-  language.value = next;
+async function fetchTexts(url: URL): Promise<Texts> {
+  const missing = (cause: unknown) => Promise.reject(new NotLoaded('the texts are missing', { cause }));
+  const response = await fetch(url).catch(missing);
+  if (!response.ok) throw new NotLoaded(`the texts have the status ${response.status}`);
+  return response.json().catch(missing);
+}
+
+/** The language that was asked for last. Its file may arrive before that of an earlier one. */
+let latest: Language = languages[0];
+
+/** @param base the node's base URL */
+export async function setLanguage(next: Language, base = pageBase()): Promise<void> {
+  latest = next;
+  if (next.tag === language.peek()) return;
+  const texts = next.file ? await fetchTexts(new URL(`client/${next.file}`, base)) : {};
+  if (next !== latest) return;
+  batch(() => {
+    translation.value = texts;
+    language.value = next.tag;
+    reserveNames([t('message.you'), t('person.unknown'), t('person.blocked'), t('self')], t('member.you'));
+  });
   // The service worker has no document.
-  if (globalThis.document) document.documentElement.lang = next;
+  if (globalThis.document) Object.assign(document.documentElement, { lang: next.tag, dir: next.direction });
 }
 
 /** Bidi isolation: an inserted value keeps its own direction, and cannot reverse the text around it. */
@@ -52,22 +77,19 @@ const isolate = (value: string | number): string =>
 /** Splits a filled text, so that the inserted names are at the odd indexes. Names cannot contain these characters. */
 export const splitAtValues = (text: string): string[] => text.split(/[\u2068\u2069]/);
 
-export const fill = (text: string, values: Record<string, string | number>): string =>
+export const fill = (text: string, values: Values): string =>
   text.replace(/\{(\w+)\}/g, (_, name: string) => isolate(values[name] ?? ''));
 
-/** Creates a translation function, which looks up a key in the user's language. `count` selects singular or plural. */
-export const createTranslator =
-  <T extends { [K in keyof T]: string | Plural }>(texts: ReadonlySignal<T>) =>
-  (key: keyof T, values: Record<string, string | number> = {}): string => {
-    const found: string | Plural = texts.value[key];
-    const text =
-      typeof found === 'string'
-        ? found
-        : found[plurals.value.select(Number(values['count'])) === 'one' ? 'one' : 'other'];
-    return fill(text, values);
-  };
+/** Looks up a key in the user's language, or else in `fallback`, which is English. `count` selects a plural form. */
+export function translate(key: string, values: Values, fallback: Texts): string {
+  const translated = translation.value[key];
+  const text: string | Plural = translated ?? fallback[key]!;
+  if (typeof text === 'string') return fill(text, values);
+  const form = (translated ? plurals.value : englishPlurals).select(Number(values['count']));
+  return fill(text[form] ?? text.other, values);
+}
 
-export const t = createTranslator(texts);
+export const t = (key: Key, values: Values = {}): string => translate(key, values, english);
 
 /** A text with elements in it: `richText(t('invites', { name: ELEMENT }), <b>Ada</b>)`. */
 export const richText = (text: string, ...elements: ComponentChildren[]): ComponentChildren[] =>

@@ -65,7 +65,7 @@ export function Encrypted(): JSX.Element | null {
   if (useParley().connection.value.origin === 'exposed') return null;
   return (
     <small>
-      <Icon name="lock" inline /> {t('welcome.encrypted')}
+      <Icon name="lock" inline /> {t('encrypted')}
     </small>
   );
 }

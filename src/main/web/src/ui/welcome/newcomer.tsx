@@ -97,7 +97,7 @@ function PhotoField({ photo, onChange }: { photo?: Blob; onChange: (photo: Blob)
         ) : (
           <>
             <Icon name="camera" />
-            {t('welcome.photo')}
+            {t('picture')}
           </>
         )}
       </Button>

@@ -52,7 +52,7 @@ export function OtherBrowser({ link, heading }: Props): JSX.Element {
           icon="copy"
           onClick={() => void copyText(link ?? pageBase().href, t('invite.copied'))}
         >
-          {t('welcome.copyLink')}
+          {t('invite.copyShort')}
         </Button>
       )}
     </Step>

@@ -88,7 +88,7 @@ function Invitation({ by }: { by: Address }): JSX.Element {
         <>
           <small>{t('welcome.pasteThere')}</small>
           <Button compact icon="copy" onClick={() => void copyText(linkOf(by))}>
-            {t('welcome.copyLink')}
+            {t('invite.copyShort')}
           </Button>
           <Encrypted />
         </>

@@ -84,8 +84,8 @@ class EveryDomainTest {
   @ParameterizedTest
   @EnumSource(Domain.class)
   void the_operator_page_has_a_name_for_every_kind(Domain domain) throws IOException {
-    assertThat(Files.readString(Path.of("src/main/web/src/texts/operator.en.json")))
-        .contains("\"domain." + domain.kind() + "\"");
+    assertThat(Files.readString(Path.of("src/main/web/src/texts/en.json")))
+        .contains("\"operator.domain." + domain.kind() + "\"");
   }
 
   @Test

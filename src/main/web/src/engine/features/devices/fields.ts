@@ -223,12 +223,24 @@ function setting<K extends keyof Settings>(
 
 const plain = <T>(...choices: T[]) => choices.map(choice => [choice, choice] as const);
 
+/** Any tag is kept, since another device may have more languages. */
+const LANGUAGE_FIELD: Field<Partial<Settings>> = {
+  kind: Kind.setting,
+  key: hex(utf8('language')),
+  read: ({ language }) => (language ? hex(utf8(JSON.stringify(language))) : ''),
+  write(settings, { value }) {
+    const language = value && /^"([a-z]{2,3}(-[a-zA-Z\d]{2,8}){0,3})"$/.exec(fromUtf8(unhex(value)))?.[1];
+    if (language === undefined) throw new Malformed('no language tag');
+    return { ...settings, language };
+  },
+};
+
 export const SETTING_FIELDS: readonly Field<Partial<Settings>>[] = [
   setting('read_receipts', 'tellReads', plain(true, false)),
   setting('enter_sends', 'enterSends', plain(true, false)),
   setting('single_keys', 'singleKeys', plain(true, false)),
   setting('notification_text', 'notifyWithText', plain(true, false)),
-  setting('language', 'language', plain('en', 'de')),
+  LANGUAGE_FIELD,
   setting('skin_tone', 'skinTone', plain(0, 1, 2, 3, 4, 5)),
   setting('theme', 'theme', [
     ['day', 'light'],

@@ -1,0 +1,102 @@
+/**
+ * A plugin for esbuild that finds the languages in `src/texts`, and checks their placeholders. Each translation becomes
+ * a file of its own. `ui/shared/modules.d.ts` describes the modules that it makes.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const FOLDER = fileURLToPath(new URL('src/texts', import.meta.url));
+
+/** The texts of the admin's page. Few people see them, so the English ones are not part of the first screen. */
+const isForOperator = key => key.startsWith('operator.');
+
+/** Translations of what a node says about its problems. The English words are the node's. */
+const isOfNode = key => key.startsWith('nodeProblem.');
+
+const formsOf = text => (typeof text === 'string' ? [text] : Object.values(text));
+const placeholdersIn = form => form.match(/\{[^{}]*\}?|\}/g) ?? [];
+
+const select = (texts, isWanted) => Object.fromEntries(Object.entries(texts).filter(entry => isWanted(...entry)));
+
+/** What is wrong with the placeholders of a translation. A plural form may spell its number out. */
+function mistakesIn(text, english) {
+  const originals = formsOf(english).map(placeholdersIn);
+  const isOptional = name =>
+    originals.some(names => !names.includes(name)) || (name === '{count}' && typeof text !== 'string');
+  return formsOf(text)
+    .map(placeholdersIn)
+    .flatMap(found => [
+      ...found.filter(name => !originals.flat().includes(name)).map(name => `has ${name}`),
+      ...originals[0].filter(name => !found.includes(name) && !isOptional(name)).map(name => `lacks ${name}`),
+    ]);
+}
+
+/** The texts of a file that can be shown. Translation tools leave empty ones, and keep those that English has lost. */
+function usable(file, texts, english) {
+  const isComplete = text => formsOf(text).every(Boolean) && (typeof text === 'string' || 'other' in text);
+  const kept = select(texts, (key, text) => (key in english || isOfNode(key)) && isComplete(text));
+  const mistakes = Object.entries(kept).flatMap(([key, text]) =>
+    isOfNode(key) ? [] : mistakesIn(text, english[key]).map(mistake => `${file}: "${key}" ${mistake}`),
+  );
+  if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
+  return kept;
+}
+
+/** All languages of a folder, English first. One with a region gets the texts that it lacks from that without. */
+export function readLanguages(folder = FOLDER) {
+  const read = file => JSON.parse(readFileSync(join(folder, file), 'utf8'));
+  const english = read('en.json');
+  const others = readdirSync(folder).filter(file => file.endsWith('.json') && file !== 'en.json');
+  const files = ['en.json', ...others.sort()].map(file => ({
+    locale: new Intl.Locale(basename(file, '.json').replaceAll('_', '-')),
+    texts: usable(file, read(file), english),
+  }));
+  return files.map(({ locale, texts }) => {
+    const tag = locale.baseName;
+    const name = new Intl.DisplayNames(tag, { type: 'language', languageDisplay: 'standard' }).of(tag);
+    return {
+      tag,
+      name: name[0].toLocaleUpperCase(tag) + name.slice(1),
+      direction: (locale.getTextInfo?.() ?? locale.textInfo).direction,
+      isReviewed: texts['language.reviewed'] === 'yes',
+      texts: { ...files.find(one => one.locale.baseName === locale.language)?.texts, ...texts },
+    };
+  });
+}
+
+export const languageFiles = {
+  name: 'languages',
+  setup(build) {
+    const all = readLanguages();
+    const [english, ...translations] = all;
+    const json = (texts, loader) => ({ contents: JSON.stringify(texts), loader });
+    const list = [
+      ...translations.map(({ tag }, index) => `import file${index + 1} from 'texts:${tag}';`),
+      'export default [',
+      ...all.map(
+        ({ texts: _, ...facts }, index) => `{ ...${JSON.stringify(facts)}, ${index ? `file: file${index}` : ''} },`,
+      ),
+      '];',
+    ];
+    const modules = new Map([
+      ['languages', { contents: list.join('\n') }],
+      [
+        'english',
+        json(
+          select(english.texts, key => !isForOperator(key)),
+          'json',
+        ),
+      ],
+      ['english-operator', json(select(english.texts, isForOperator), 'json')],
+      ...translations.map(({ tag, texts }) => [tag, json(texts, 'file')]),
+    ]);
+    // The path gives a file its name.
+    build.onResolve({ filter: /^texts:/ }, ({ path }) => ({
+      path: `${path.replace(':', '-')}.json`,
+      namespace: 'texts',
+      pluginData: path.split(':')[1],
+    }));
+    build.onLoad({ filter: /./, namespace: 'texts' }, ({ pluginData }) => modules.get(pluginData));
+  },
+};

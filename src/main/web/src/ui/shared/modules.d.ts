@@ -1,0 +1,29 @@
+/** The modules that `languages.mjs` makes from the folder `texts`. */
+
+declare module 'texts:languages' {
+  export interface Language {
+    /** Such as `de` or `pt-BR`. */
+    readonly tag: string;
+    /** In the language itself. */
+    readonly name: string;
+    readonly direction: 'ltr' | 'rtl';
+    /** Whether a native speaker has checked the translation. */
+    readonly isReviewed: boolean;
+    /** The URL of its texts, relative to the script. English has none. */
+    readonly file?: string;
+  }
+
+  const languages: readonly [english: Language, ...others: Language[]];
+  export default languages;
+}
+
+/** The English texts, without those of the admin's page. */
+declare module 'texts:english' {
+  const texts: { readonly [key: string]: string | { readonly other: string } };
+  export default texts;
+}
+
+declare module 'texts:english-operator' {
+  const texts: { readonly [key: string]: string | { readonly other: string } };
+  export default texts;
+}
