@@ -54,7 +54,11 @@ class FileRecordsAttackTest {
     store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), NOW);
     ScriptedGroup roster = new ScriptedGroup(store, create);
     roster.accepted(roster.add(root, mallory, Role.MEMBER, Terms.NONE));
-    Terms terms = Terms.NONE.with(Term.QUOTA, QUOTA).with(Term.LARGEST_FILE, LARGEST);
+    Terms terms =
+        Terms.NONE
+            .with(Term.FILE_DAYS, 30)
+            .with(Term.QUOTA, QUOTA)
+            .with(Term.LARGEST_FILE, LARGEST);
     roster.accepted(roster.op(root, OpType.CONFIGURE, root, Role.MEMBER, terms, roster.heads()));
   }
 

@@ -128,7 +128,7 @@ class FileReplicationTest {
   @Test
   void withdrawn_expired_and_purged_files_free_their_space_on_all_nodes() throws IOException {
     SampleFile withdrawn = upload(1_040, Duration.ZERO);
-    SampleFile expired = upload(2_064, Duration.ofDays(29));
+    SampleFile expired = upload(2_064, Duration.ofDays(364));
     SampleFile purged = upload(3_088, Duration.ZERO);
     SampleFile kept = upload(4_112, Duration.ZERO);
     List.of(withdrawn, expired, purged, kept).forEach(second::awaitFile);
