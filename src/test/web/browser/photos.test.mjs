@@ -4,9 +4,15 @@ import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { photo } from './test-media.mjs';
-import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
+import { copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
 const { url: node } = await new Node('local').start();
+
+const pass = route => route.continue();
+const refuse = route => route.fulfill({ status: 404, json: { code: 'not_found' } });
+
+/** Answers Ken's requests for pieces. */
+let answerPiece = pass;
 
 let browser, ada, ken;
 before(async () => {
@@ -14,6 +20,7 @@ before(async () => {
   ada = await openPage(browser, node);
   await start(ada, 'Ada');
   ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`, { phone: true });
+  await ken.route('**/pieces/*', route => answerPiece(route));
   await start(ken, 'Ken');
   await write(ken, 'Show me');
   await openRequest(ada, 'Show me');
@@ -24,31 +31,24 @@ after(() => browser?.close());
 async function send(caption, width, height) {
   await ada.locator('input[type=file]').setInputFiles(await photo(ada, width, height));
   await write(ada, caption);
+  await sees(ken, caption);
 }
 
 const tile = caption => ken.locator('.message').getByRole('img', { name: caption });
 const viewer = () => ken.getByRole('dialog');
 const widthOf = image => image.evaluate(one => one.decode().then(() => one.naturalWidth));
 
-/** Lets a function answer Ken's requests for pieces from now on. */
-async function answerPieces(answer) {
-  await ken.unrouteAll({ behavior: 'ignoreErrors' });
-  await ken.route('**/pieces/*', answer);
-}
-
-const refuse = route => route.fulfill({ status: 404, json: { code: 'not_found' } });
-
 test('a bubble costs a tenth of its photo, and the viewer shows the thumbnail in the place of the photo until that is there', async () => {
   const sizes = [];
   let release;
   const released = new Promise(resolve => (release = resolve));
   let isOpened = false;
-  await answerPieces(async route => {
+  answerPiece = async route => {
     if (isOpened) await released;
     const response = await route.fetch();
     sizes.push((await response.body()).length);
     await route.fulfill({ response });
-  });
+  };
   await send('The pier');
   assert.equal(await widthOf(tile('The pier')), 584);
   assert.equal(sizes.length, 1);
@@ -68,10 +68,10 @@ test('a bubble costs a tenth of its photo, and the viewer shows the thumbnail in
 });
 
 test('the viewer keeps the thumbnail of a photo that has expired, and says so', async () => {
-  await ken.unrouteAll({ behavior: 'ignoreErrors' });
+  answerPiece = pass;
   await send('The old pier');
   await tile('The old pier').waitFor();
-  await answerPieces(refuse);
+  answerPiece = refuse;
 
   await tile('The old pier').click();
 
@@ -83,10 +83,10 @@ test('the viewer keeps the thumbnail of a photo that has expired, and says so', 
 
 test('attack: a bubble shows the photo itself if its thumbnail is damaged', async () => {
   let first;
-  await answerPieces(route => {
+  answerPiece = route => {
     const url = route.request().url();
-    return url === (first ??= url) ? route.fulfill({ body: 'something else' }) : route.continue();
-  });
+    return url === (first ??= url) ? route.fulfill({ body: 'something else' }) : pass(route);
+  };
 
   await send('The other pier');
 
@@ -95,7 +95,7 @@ test('attack: a bubble shows the photo itself if its thumbnail is damaged', asyn
 
 test('a small photo has no thumbnail', async () => {
   const asked = [];
-  await answerPieces(route => (asked.push(route.request().url()), route.continue()));
+  answerPiece = route => (asked.push(route.request().url()), pass(route));
 
   await send('The small pier', 600, 300);
 
