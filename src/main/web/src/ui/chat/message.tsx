@@ -52,11 +52,7 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
   const hasNotch = startsRun && (!hasPhoto || showsAuthor || replyTo !== undefined || forwarded);
   const meta = (
     <span class={hasMarks ? 'meta with-marks' : 'meta'}>
-      {message.disappears !== undefined && (
-        <span class="timer-mark">
-          <Icon name="timer" inline label={t('message.disappears')} />
-        </span>
-      )}
+      {message.disappears !== undefined && <Icon name="timer" inline label={t('message.disappears')} />}
       {written && message.edited !== undefined && `${t('message.edited')} `}
       {clock(message.time)}
       {written && delivery && delivery.state !== 'failed' && <Ticks delivery={delivery} />}

@@ -43,7 +43,7 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
         <small>{t('request.unseen')}</small>
       </p>
       <ErrorMessage of={problem} />
-      <div class="request-buttons">
+      <div class="request-buttons button-pair">
         {sender && !sender.blocked && (
           <Button look="soft" onClick={() => void run(() => block(sender))}>
             {t('details.block.action')}

@@ -142,7 +142,7 @@ function Picker({ columns, onPick, onClose }: Omit<Props, 'anchor'> & { columns:
           ))}
         </div>
       )}
-      <p class="emoji-status quiet centered" role="status">
+      <p class="no-match quiet centered" role="status">
         {problem ? t('emoji.failed') : all && isSearching && sections.length === 0 && t('emoji.nothing')}
       </p>
       {problem && <Button onClick={reload}>{t('retry')}</Button>}

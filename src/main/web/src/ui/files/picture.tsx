@@ -90,5 +90,5 @@ function Note({ icon, text, children }: NoteProps): JSX.Element {
 
 /** @param value from 0 to 1 */
 export function Meter({ value, label }: { value: number; label: string }): JSX.Element {
-  return <progress class="file-meter" value={value} aria-label={label} />;
+  return <progress value={value} aria-label={label} />;
 }

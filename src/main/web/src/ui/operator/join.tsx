@@ -35,7 +35,7 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
             {best}
           </code>
           {LOOPBACK.test(best) && <Strip icon="info">{t('join.local')}</Strip>}
-          <div class="board-actions">
+          <div class="button-pair">
             <Button look="soft" compact icon="copy" onClick={() => void copyText(best, t('join.copied'))}>
               {t('join.copy')}
             </Button>

@@ -23,9 +23,7 @@ export function CheckStore({ controls, state: { check }, onClose }: NodeSheetPro
       <p class={check ? 'centered' : 'visually-hidden'} role="status">
         {check && <CheckResult check={check} />}
       </p>
-      {check?.running && (
-        <progress class="check-progress" aria-label={t('check.running')} value={check.read} max={check.tables} />
-      )}
+      {check?.running && <progress aria-label={t('check.running')} value={check.read} max={check.tables} />}
       {check && !check.running && check.damaged.length > 0 && (
         <p class="inset">
           <code>{check.damaged.join(', ')}</code>{' '}

@@ -60,7 +60,7 @@ export function Backup(): JSX.Element {
       <ErrorMessage of={problem} />
       {savedWith && (
         <Sheet title={t('backup.saved')} text={t('backup.saved.text')} onClose={() => setSavedWith('')}>
-          <p class="secret centered" translate={false}>
+          <p class="secret inset centered" translate={false}>
             {savedWith}
           </p>
           <Button look="main" onClick={back}>

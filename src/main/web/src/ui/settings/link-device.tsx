@@ -107,7 +107,7 @@ export function CodeCard({ offer, link }: { offer: DeviceOffer; link?: string })
     <>
       <div class="card device-code stack centered">
         {link && <QrCode text={link} label={t('device.qr')} />}
-        <p class="secret" dir="ltr" translate={false}>
+        <p class="secret inset" dir="ltr" translate={false}>
           {offer.code}
         </p>
         <Button look="soft" compact icon="copy" onClick={() => void copyText(offer.code)}>

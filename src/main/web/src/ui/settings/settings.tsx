@@ -107,7 +107,7 @@ function Profile({ me }: { me: Me }): JSX.Element {
         onChange={picture => parley.account.setPicture(picture)}
       />
       <button type="button" class="own-profile-rename" onClick={rename}>
-        <span class="own-profile-text">
+        <span class="own-profile-text stack">
           <span class="own-profile-name">
             <bdi class="name truncated">{me.name || t('welcome.name')}</bdi>
             <Icon name="edit" inline label={t('settings.rename')} />
