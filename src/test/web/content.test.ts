@@ -15,6 +15,7 @@ import { isOneEmoji } from 'engine/protocol/conversation/emoji';
 import { NO_REACTIONS } from 'engine/protocol/conversation/reactions';
 import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
 import { ALL, MAX_MENTIONS } from 'engine/protocol/items';
+import { hashOfPoll } from 'engine/protocol/poll';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, person, texts } from './people';
 import { vectors } from './vectors';
@@ -52,6 +53,7 @@ for (const example of vectors('content').messages) {
     assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
     assert.deepEqual(items.poll, example.poll);
     assert.deepEqual(content.type === VOTE ? content.options : undefined, example.options);
+    assert.equal(content.type === VOTE ? content.pollHash : items.poll && hashOfPoll(items.poll), example.poll_hash);
     const written = encodeContent(content);
     assert.equal(written.text, text);
     if (example.written) assert.equal(hex(written.control), example.control);

@@ -8,7 +8,7 @@ import { Eraser } from 'engine/features/eraser';
 import { HeldFiles } from 'engine/features/files/held-files';
 import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT, VOTE } from 'engine/protocol/content';
 import { LAST, orderOf } from 'engine/protocol/cursors';
-import { pollText } from 'engine/protocol/poll';
+import { hashOfPoll, pollText } from 'engine/protocol/poll';
 import { hlcAt, messageIdOf } from 'engine/protocol/records';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
@@ -131,6 +131,36 @@ test('a text with other words is no repeat', async context => {
   assert.deepEqual(await outcomesOf(context, attempts('pay 500')), ['pay 50 0,pay 500 0; unread 2']);
 });
 
+const pollOf = (question: string) => {
+  const poll = { question, options: ['Yes', 'No'], several: false };
+  return { type: TEXT, text: pollText(poll), poll } as const;
+};
+
+/** Each poll with its counts, after these pages have come. */
+async function countsAfter(context: TestContext, ...pages: Message[][]): Promise<string[]> {
+  const { messages, views } = await device(context);
+  for (const page of pages) await messages.add(CHAT, page);
+  return (await views()).map(
+    view => `${textIn(view)?.split('\n')[0]} ${view.votes?.byOption.map(({ length }) => length)}`,
+  );
+}
+
+test('a poll that claims to repeat another does not get its votes', async context => {
+  const repeats = { digest: 'd'.repeat(64), ts: env.now() };
+  const asked = { ...message(BEN, pollOf('Pizza?')), id: messageIdOf(BEN, repeats.ts, unhex(repeats.digest)) };
+  const vote = message(ADA, {
+    type: VOTE,
+    target: asked.id,
+    options: [0],
+    pollHash: hashOfPoll(pollOf('Pizza?').poll),
+  });
+  const other = message(BEN, { ...pollOf('Sell the boats?'), repeats });
+
+  // History comes in pages, the newest first.
+  assert.deepEqual(await countsAfter(context, [vote, other]), ['Sell the boats? 0,0']);
+  assert.deepEqual(await countsAfter(context, [vote, other], [asked]), ['Pizza? 1,0', 'Sell the boats? 0,0']);
+});
+
 test('10 000 reactions to one message take the room of one, and harm no other message', async context => {
   const { messages, rows, views } = await device(context);
   const [text, other] = [message(ADA, { type: TEXT, text: 'one' }), message(ADA, { type: TEXT, text: 'two' })];
@@ -160,7 +190,9 @@ test('all of 1 000 votes count, and a page of them rewrites its poll once', asyn
   });
   const poll = { question: 'Day?', options: ['Sat', 'Sun'], several: false };
   const text = message(BEN, { type: TEXT, text: pollText(poll), poll });
-  const votes = members.map((one, i) => message(one, { type: VOTE, target: text.id, options: [i % 2] }));
+  const votes = members.map((one, i) =>
+    message(one, { type: VOTE, target: text.id, options: [i % 2], pollHash: hashOfPoll(poll) }),
+  );
   const [put, opened] = [
     context.mock.method(IDBObjectStore.prototype, 'put'),
     context.mock.method(RowCipher.prototype, 'open'),

@@ -26,6 +26,7 @@ import type { Posted } from 'engine/protocol/conversation/posted';
 import { MAX_EMOJI } from 'engine/protocol/conversation/reactions';
 import type { Op } from 'engine/protocol/group';
 import { decodeFiles, MAX_MENTIONS } from 'engine/protocol/items';
+import { hashOfPoll } from 'engine/protocol/poll';
 import { hash, hlcAt } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
 import { writeTerms } from 'engine/protocol/terms';
@@ -40,11 +41,20 @@ const idOf = (number: number): string => hex(uint(number, 32));
 const numberOf = (id: string | undefined): number | undefined => (id ? parseInt(id, 16) : undefined);
 const nameOf = (user: string | undefined): string | undefined => Object.keys(users).find(name => users[name] === user);
 
-function contentOf(message: any): Content {
+/** Zeros if the message is no poll. */
+function pollHashOf(message: any): string {
+  const { poll } = postedOf(message).content as Text;
+  return poll ? hashOfPoll(poll) : idOf(0);
+}
+
+function contentOf(message: any, all: any[]): Content {
   const { type, text, timer, markdown, forwarded, previous } = message;
   const mentions = message.mentions?.map(([start, end, name]: any) => ({ start, end, user: users[name] }));
   if (type === REACTION) return { type, target: idOf(message.target), emoji: text };
-  if (type === VOTE) return { type, target: idOf(message.target), options: message.options };
+  if (type === VOTE) {
+    const seen = all.find(({ id }) => id === (message.seen ?? message.target));
+    return { type, target: idOf(message.target), options: message.options, pollHash: pollHashOf(seen) };
+  }
   if (type === EDIT) return { type, target: idOf(message.target), text, markdown, mentions };
   if (type === DELETE) return { type, targets: message.targets.map(idOf) };
   if (type === TIMER) return { type, seconds: timer };
@@ -58,7 +68,7 @@ function contentOf(message: any): Content {
   };
 }
 
-const postedOf = (message: any): Posted => ({
+const postedOf = (message: any, all: any[] = []): Posted => ({
   id: idOf(message.id),
   author: users[message.author],
   ts: message.ts,
@@ -66,7 +76,7 @@ const postedOf = (message: any): Posted => ({
   type: message.type,
   encrypted: !message.plain,
   isErasure: message.erases,
-  content: message.unreadable ? undefined : decodeContent(encodeContent(contentOf(message))),
+  content: message.unreadable ? undefined : decodeContent(encodeContent(contentOf(message, all))),
   receivedAt: message.received ?? message.ts,
 });
 
@@ -173,7 +183,7 @@ for (const story of file.stories) {
   test(`in every order, also on a device that erases: ${story.name}`, () => {
     const { view, timer = 0, description = '', pins = [], erased = [], can = {}, now } = story;
     const facts = factsOf(story);
-    const messages: Posted[] = story.messages.map(postedOf);
+    const messages: Posted[] = story.messages.map((one: any) => postedOf(one, story.messages));
 
     for (const order of permutations<any>([...messages, ...(story.ops ?? [])])) {
       const unerased = order.filter(one => !('op' in one));

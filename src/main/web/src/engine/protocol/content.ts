@@ -79,6 +79,8 @@ export interface Vote {
   readonly target: MessageId;
   /** The indexes of the chosen options, ascending. None takes the vote back. */
   readonly options: readonly number[];
+  /** The hash of the poll that its author has seen. */
+  readonly pollHash: string;
 }
 
 export interface Edit extends Markup {
@@ -213,10 +215,16 @@ const KINDS = {
     shown: 'no',
     isResponse: true,
     decode(_, control) {
-      const [target, mask] = [decodeReplyTo(control), findItem(control, Item.vote, 2)];
-      return target && mask ? { type: VOTE, target, options: optionsIn(new Reader(mask).uint(2)) } : undefined;
+      const [target, value] = [decodeReplyTo(control), findItem(control, Item.vote, 34)];
+      if (!target || !value) return undefined;
+      const reader = new Reader(value);
+      return { type: VOTE, target, options: optionsIn(reader.uint(2)), pollHash: hex(reader.rest()) };
     },
-    encode: ({ target, options }) => ['', encodeReplyTo(target), encodeItem(Item.vote, uint(maskOf(options), 2))],
+    encode: ({ target, options, pollHash }) => [
+      '',
+      encodeReplyTo(target),
+      encodeItem(Item.vote, concat(uint(maskOf(options), 2), unhex(pollHash))),
+    ],
   },
   [EDIT]: {
     stored: 'target',

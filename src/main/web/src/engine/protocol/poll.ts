@@ -1,8 +1,8 @@
 /** The form of a poll: a text with a question and numbered options, and one or two items. */
 import type { Poll, PollEvent } from '../../model';
-import { concat, Reader, uint, utf8 } from '../base/bytes';
+import { concat, hex, Reader, uint, utf8 } from '../base/bytes';
 import { encodeItem, findItem, Item, NOTHING } from './items';
-import { LATEST } from './records';
+import { hash, LATEST } from './records';
 
 export const MAX_OPTIONS = 12;
 /** Of the question, and of each option. */
@@ -18,11 +18,16 @@ const numberOf = (option: number): string => `${option + 1}. `;
 export const pollText = ({ question, options }: Poll): string =>
   [question, ...options.map((option, index) => numberOf(index) + option)].join('\n');
 
+const encodeEvent = ({ start, minutes }: PollEvent): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
+
+/** The hash of all that a poll says. A vote counts only with this. */
+export function hashOfPoll(poll: Poll): string {
+  const form = poll.event ? concat(uint(2, 1), encodeEvent(poll.event)) : uint(Number(poll.several), 1);
+  return hex(hash('parley/poll/1', form, utf8(pollText(poll))));
+}
+
 export const encodePoll = ({ several, event }: Poll): Uint8Array =>
-  concat(
-    encodeItem(Item.poll, uint(Number(several), 1)),
-    event ? encodeItem(Item.event, concat(uint(event.start, 8), uint(event.minutes, 4))) : NOTHING,
-  );
+  concat(encodeItem(Item.poll, uint(Number(several), 1)), event ? encodeItem(Item.event, encodeEvent(event)) : NOTHING);
 
 /** Undefined if the text is no poll, or a malformed one. */
 export function decodePoll(text: string, control: Uint8Array): Poll | undefined {

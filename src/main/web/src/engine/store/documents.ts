@@ -530,8 +530,9 @@ export interface Outgoing {
   readonly targets?: readonly MessageId[] | undefined;
   readonly markup?: Markup | undefined;
   readonly poll?: Poll | undefined;
-  /** What a vote chooses. */
+  /** What a vote chooses, and in which poll. */
   readonly options?: readonly number[] | undefined;
+  readonly pollHash?: string | undefined;
   readonly forwarded?: boolean | undefined;
   /** In seconds: the timer of a text, or what a message of the type `TIMER` sets. */
   readonly timer?: number | undefined;

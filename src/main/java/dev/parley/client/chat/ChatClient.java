@@ -269,7 +269,7 @@ public final class ChatClient {
    *     not allow these options
    */
   public Future<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
-    return change(chat, () -> new Content.Vote(id, options));
+    return change(chat, () -> writer.voteOn(chat, id, options));
   }
 
   private Future<Sent> change(Recipient chat, Supplier<Content> change) {

@@ -349,16 +349,19 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return posted;
   }
 
-  /** Throws {@link Malformed} if readers would not count a vote on this message. */
-  void requireAllowed(Content.Vote vote) {
+  /** A vote on this message. Throws {@link Malformed} if readers would not count it. */
+  Content.Vote vote(List<Integer> options) {
     Poll poll = poll();
     if (poll == null) {
       throw new Malformed("this message is no poll");
-    } else if (!poll.allows(vote.options())) {
+    }
+    Content.Vote vote = new Content.Vote(id(), options, poll.hash());
+    if (!poll.allows(vote.options())) {
       throw new Malformed(
           "choose %s of the %d options"
               .formatted(poll.several() ? "some" : "one", poll.options().size()));
     }
+    return vote;
   }
 
   boolean hasDisappeared() {

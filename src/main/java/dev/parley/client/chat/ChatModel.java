@@ -327,8 +327,7 @@ public final class ChatModel {
    * @throws Malformed if the message is no poll, or does not allow these options
    */
   public boolean vote(Chat chat, ChatMessage entry, List<Integer> options) {
-    Content.Vote vote = new Content.Vote(entry.id(), options);
-    entry.requireAllowed(vote);
+    Content.Vote vote = entry.vote(options);
     return entry.actions().react() && outbox.add(chat, null, vote);
   }
 

@@ -224,8 +224,9 @@ final class ChatWriter {
         change instanceof Content.Edit
             ? target(chat, id, Actions::edit, "you cannot edit this message")
             : target(chat, id, Actions::react, "you cannot " + verb + " this message");
-    if (change instanceof Content.Vote vote) {
-      target.requireAllowed(vote);
+    if (change instanceof Content.Vote vote
+        && !target.vote(vote.options()).pollHash().equals(vote.pollHash())) {
+      throw new Malformed("this poll has changed");
     }
     if (change instanceof Content.Edit && change.text().isEmpty() && target.files().isEmpty()) {
       throw new Malformed("text", "must not be empty without a file");
@@ -236,6 +237,10 @@ final class ChatWriter {
             .toDraft()
             .with(Directive.until(Math.min(target.view().disappearsAt(), Directive.MAX_UNTIL)));
     return post(chat, draft, target.lastOwnChange(), target.posted().isShared(), check);
+  }
+
+  Content.Vote voteOn(Recipient chat, Hash id, List<Integer> options) {
+    return target(chat, id, Actions::react, "you cannot vote on this message").vote(options);
   }
 
   /** An earlier attempt may have deleted it already. */

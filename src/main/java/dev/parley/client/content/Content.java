@@ -368,8 +368,9 @@ public sealed interface Content {
    * The author's vote in a poll. It replaces the author's earlier one.
    *
    * @param options the indexes of the chosen options, from 0; none takes the vote back
+   * @param pollHash the {@link Poll#hash} of the poll that the author has seen
    */
-  record Vote(Hash target, List<Integer> options) implements Content {
+  record Vote(Hash target, List<Integer> options, Hash pollHash) implements Content {
 
     public Vote {
       if (options.stream().anyMatch(option -> option < 0 || option >= Short.SIZE)) {
@@ -380,19 +381,17 @@ public sealed interface Content {
 
     private static Optional<Content> parse(Draft fields) {
       ContentItems items = new ContentItems(fields.control());
-      return items
-          .target()
-          .flatMap(target -> items.vote().map(options -> new Vote(target, options)));
+      return items.target().flatMap(items::vote);
     }
 
     @Override
     public Draft toDraft() {
-      return draft(this, new ContentItems().addTargets(targets()).addVote(options).encode());
+      return draft(this, new ContentItems().addTargets(targets()).addVote(this).encode());
     }
 
     @Override
     public Content withTarget(Hash other) {
-      return new Vote(other, options);
+      return new Vote(other, options, pollHash);
     }
 
     @Override

@@ -32,6 +32,7 @@ final class ContentItems {
   private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
   private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
   private static final int EVENT_BYTES = Long.BYTES + Integer.BYTES;
+  private static final int VOTE_BYTES = Short.BYTES + Hash.LENGTH;
 
   private final List<Item> items;
 
@@ -85,16 +86,13 @@ final class ContentItems {
                     Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
-  /** The indexes of the options that a vote chooses. */
-  Optional<List<Integer>> vote() {
-    return first(VOTE, Short.BYTES)
-        .map(ByteBuffer::getShort)
-        .map(
-            mask ->
-                IntStream.range(0, Short.SIZE)
-                    .filter(bit -> (mask >> bit & 1) == 1)
-                    .boxed()
-                    .toList());
+  Optional<Content.Vote> vote(Hash target) {
+    return first(VOTE, VOTE_BYTES)
+        .map(in -> new Content.Vote(target, optionsIn(in.getShort()), hash(in)));
+  }
+
+  private static List<Integer> optionsIn(short mask) {
+    return IntStream.range(0, Short.SIZE).filter(bit -> (mask >> bit & 1) == 1).boxed().toList();
   }
 
   Markup markup(String text) {
@@ -229,9 +227,9 @@ final class ContentItems {
     }
   }
 
-  ContentItems addVote(List<Integer> options) {
-    int mask = options.stream().mapToInt(option -> 1 << option).sum();
-    add(VOTE, ByteBuffer.allocate(Short.BYTES).putShort((short) mask));
+  ContentItems addVote(Content.Vote vote) {
+    int mask = vote.options().stream().mapToInt(option -> 1 << option).sum();
+    add(VOTE, ByteBuffer.allocate(VOTE_BYTES).putShort((short) mask).put(vote.pollHash().view()));
     return this;
   }
 

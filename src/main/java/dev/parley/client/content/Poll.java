@@ -3,7 +3,10 @@ package dev.parley.client.content;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +33,7 @@ public record Poll(String question, List<String> options, boolean several, @Null
   public static final int MAX_OPTIONS = 12;
 
   private static final int MAX_LINE_BYTES = 600;
+  private static final byte[] DOMAIN = "parley/poll/1\0".getBytes(StandardCharsets.US_ASCII);
   private static final List<String> EVENT_ANSWERS = List.of("Yes", "Maybe", "No");
 
   /**
@@ -96,6 +100,24 @@ public record Poll(String question, List<String> options, boolean several, @Null
   public boolean allows(Collection<Integer> chosen) {
     return chosen.stream().allMatch(option -> option >= 0 && option < options.size())
         && (several || chosen.size() <= 1);
+  }
+
+  /** The hash of all that it says. A {@link Content.Vote} counts only with this. */
+  public Hash hash() {
+    byte[] words = text().getBytes(StandardCharsets.UTF_8);
+    ByteBuffer input =
+        ByteBuffer.allocate(DOMAIN.length + 1 + Long.BYTES + Integer.BYTES + words.length)
+            .put(DOMAIN);
+    if (event == null) {
+      input.put((byte) (several ? 1 : 0));
+    } else {
+      input
+          .put((byte) 2)
+          .putLong(event.start().toEpochMilli())
+          .putInt((int) event.length().toMinutes());
+    }
+    input.put(words);
+    return Hash.of(Blake3.hash(input.array(), 0, input.position()));
   }
 
   /** The text of its message. A client that knows no polls shows this. */

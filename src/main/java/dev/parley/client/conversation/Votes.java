@@ -4,6 +4,7 @@ import dev.parley.base.Stable;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Poll;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,9 +42,14 @@ public record Votes(List<List<Address>> byOption, List<Integer> own) {
     List<List<Address>> byOption = new ArrayList<>();
     poll.options().forEach(option -> byOption.add(new ArrayList<>()));
     List<Integer> own = List.of();
+    // The id is not enough: by a repeat, the author of a poll can give it to another one.
+    Hash pollHash = poll.hash();
     for (Posted vote : latest.values().stream().sorted(Posted.BY_SIGNED_TIME).toList()) {
-      List<Integer> options = ((Content.Vote) vote.content()).options();
-      if (poll.allows(options) && mayVote(facts, vote.author())) {
+      Content.Vote content = (Content.Vote) vote.content();
+      List<Integer> options = content.options();
+      if (content.pollHash().equals(pollHash)
+          && poll.allows(options)
+          && mayVote(facts, vote.author())) {
         options.forEach(option -> byOption.get(option).add(vote.author()));
         own = vote.author().equals(facts.self()) ? options : own;
       }

@@ -2,7 +2,7 @@
 import { computed } from '@preact/signals';
 import { type Poll, Refusal, type Voters } from '../../../model';
 import { TEXT, VOTE } from '../../protocol/content';
-import { allows, maskOf, optionsIn } from '../../protocol/poll';
+import { allows, hashOfPoll, maskOf, optionsIn } from '../../protocol/poll';
 import type { MessageActions, Target } from '../actions/messages';
 import { calendarOf } from './calendar';
 
@@ -22,7 +22,12 @@ export class PollActions {
     const { poll, messages, target } = this;
     if (!poll) return;
     if (!allows(poll, options)) throw new Refusal({ code: 'refused', detail: 'not an answer to this poll' });
-    await messages.enqueue(messages.chat, { type: VOTE, options: optionsIn(maskOf(options)), targets: [target.id] });
+    await messages.enqueue(messages.chat, {
+      type: VOTE,
+      options: optionsIn(maskOf(options)),
+      pollHash: hashOfPoll(poll),
+      targets: [target.id],
+    });
   }
 
   voters(): Voters {

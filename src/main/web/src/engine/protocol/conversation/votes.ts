@@ -1,7 +1,7 @@
 /** The votes in one poll. */
 import type { Address, Poll } from '../../../model';
 import { type Vote, VOTE } from '../content';
-import { allows } from '../poll';
+import { allows, hashOfPoll } from '../poll';
 import { type ChatFacts, isHidden, isMember, mayRespond, NOW } from './chat-facts';
 import { bySignedTime, mayChange, type Posted } from './posted';
 
@@ -29,9 +29,11 @@ export function votesIn(text: Posted, poll: Poll, changes: readonly Posted[], fa
   const byOption = poll.options.map((): Address[] => []);
   let own: readonly number[] = [];
   let people = 0;
+  // The id is not enough: by a repeat, the author of a poll can give it to another one.
+  const expected = hashOfPoll(poll);
   for (const { author, content } of [...latest.values()].sort(bySignedTime)) {
-    const { options } = content as Vote;
-    if (options.length === 0 || !allows(poll, options) || !mayVote(facts, author)) continue;
+    const { options, pollHash } = content as Vote;
+    if (pollHash !== expected || options.length === 0 || !allows(poll, options) || !mayVote(facts, author)) continue;
     for (const option of options) byOption[option]!.push(author);
     if (author === facts.self) own = options;
     people++;

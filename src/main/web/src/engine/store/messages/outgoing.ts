@@ -59,7 +59,12 @@ const SENDING: { readonly [C in Content as C['type']]: Sending<C> } = {
     refusedAs: 'reaction',
   },
   [VOTE]: {
-    content: ({ options = [], targets = [] }) => ({ type: VOTE, target: targets[0]!, options }),
+    content: ({ options = [], pollHash = '', targets = [] }) => ({
+      type: VOTE,
+      target: targets[0]!,
+      options,
+      pollHash,
+    }),
     refusedAs: 'vote',
   },
   [EDIT]: {

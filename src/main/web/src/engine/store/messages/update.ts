@@ -2,11 +2,22 @@
 import type { MessageId, Time } from '../../../model';
 import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
-import { contentIn, DELETE, EDIT, filesOf, messageKind, targetsOf, TEXT, withTarget } from '../../protocol/content';
+import {
+  contentIn,
+  DELETE,
+  EDIT,
+  filesOf,
+  messageKind,
+  targetsOf,
+  TEXT,
+  VOTE,
+  withTarget,
+} from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
 import { areTwins, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
+import { hashOfPoll } from '../../protocol/poll';
 import { compareHlc } from '../../protocol/records';
 import { isDeleted, isShown, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
@@ -151,7 +162,11 @@ export class Update {
     const next = { ...message, hlc, attempts: undefined, changes: undefined, ...(known && { late: known.late }) };
     const saved =
       message.type === TEXT
-        ? await this.saveText(known, next, attempts, [...earlier, ...(twin?.changes ?? []), ...news])
+        ? await this.saveText(known, next, attempts, [
+            ...earlier,
+            ...(twin?.changes ?? (await this.misplacedVotes(message, waiting))),
+            ...news,
+          ])
         : await this.save(known, next);
     this.noteAdded(saved);
     return true;
@@ -163,6 +178,15 @@ export class Update {
     const twin = id ? await this.rows.get(id) : undefined;
     if (twin?.type !== TEXT || twin.id === message.id || twin.erased?.hasDisappeared) return undefined;
     return message.closed || twin.closed || twin.erased || areTwins(message, twin) ? twin : undefined;
+  }
+
+  /** The votes on a poll that went to another text, which had claimed to repeat it. */
+  private async misplacedVotes(message: Message, { storedAs }: Waiting): Promise<Change[]> {
+    const text = storedAs && !message.closed ? contentIn(message) : undefined;
+    if (text?.type !== TEXT || !text.poll) return [];
+    const pollHash = hashOfPoll(text.poll);
+    const { changes = [] } = (await this.rows.get(storedAs!)) ?? {};
+    return changes.filter(({ content }) => content.type === VOTE && content.pollHash === pollHash);
   }
 
   private outlasts(message: Message, twin: Message): boolean {

@@ -63,10 +63,11 @@ class ManyVotesTest {
     ChatStorage storage = ChatStorage.inMemory();
     StoreView view =
         new StoreView(storage, Blocking.of(ADMIN, SharedSettings.NONE), chat -> state, NOW);
-    StoredMessage poll = message(ADMIN, Content.Text.of(Poll.of("Day?", List.of("Sat", "Sun"))));
+    Poll days = Poll.of("Day?", List.of("Sat", "Sun"));
+    StoredMessage poll = message(ADMIN, Content.Text.of(days));
     List<StoredMessage> all = new ArrayList<>();
     for (int i = 0; i < members; i++) {
-      all.add(message(member(i), new Content.Vote(poll.id(), List.of(i % 2))));
+      all.add(message(member(i), new Content.Vote(poll.id(), List.of(i % 2), days.hash())));
     }
     all.add(comesPollFirst ? 0 : members, poll);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

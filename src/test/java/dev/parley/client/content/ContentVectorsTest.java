@@ -53,6 +53,8 @@ class ContentVectorsTest {
       assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());
       assertThat(text.forwarded()).isEqualTo(vector.has("forwarded"));
       assertThat(text.poll()).isEqualTo(vector.has("poll") ? poll(vector.get("poll")) : null);
+      assertThat(text.poll() == null ? "" : text.poll().hash().toHex())
+          .isEqualTo(vector.path("poll_hash").asText());
       JsonNode previous = vector.get("previous");
       assertThat(text.previous())
           .isEqualTo(
@@ -64,6 +66,7 @@ class ContentVectorsTest {
       assertMarkup(edit.markup(), vector);
     } else if (content instanceof Content.Vote vote) {
       assertThat(vector.get("options")).map(JsonNode::asInt).isEqualTo(vote.options());
+      assertThat(vote.pollHash().toHex()).isEqualTo(vector.get("poll_hash").asText());
     } else if (content instanceof Content.Timer timer) {
       assertThat(timer.duration().toSeconds()).isEqualTo(vector.path("timer").asLong());
     } else if (content instanceof Content.Moved moved) {

@@ -169,10 +169,10 @@ record Story(JsonNode json) {
   }
 
   List<Posted> messages() {
-    return map(json.get("messages"), Story::message);
+    return map(json.get("messages"), this::message);
   }
 
-  private static Posted message(JsonNode message) {
+  private Posted message(JsonNode message) {
     long ts = message.get("ts").asLong();
     boolean isEncrypted = !message.has("plain");
     return new Posted(
@@ -191,7 +191,7 @@ record Story(JsonNode json) {
         message.has("erases") ? Directive.erases(content(message).targets()) : Directive.NONE);
   }
 
-  private static Content content(JsonNode message) {
+  private Content content(JsonNode message) {
     String text = message.path("text").asText();
     Hash target = id(message.path("target").asInt());
     Duration timer = Duration.ofSeconds(message.path("timer").asLong());
@@ -206,7 +206,11 @@ record Story(JsonNode json) {
     JsonNode previous = message.get("previous");
     return switch (Content.Type.of(message.get("type").asInt())) {
       case REACTION -> new Content.Reaction(target, text);
-      case VOTE -> new Content.Vote(target, map(message.get("options"), JsonNode::asInt));
+      case VOTE ->
+          new Content.Vote(
+              target,
+              map(message.get("options"), JsonNode::asInt),
+              pollHash(message.path("seen").asInt(message.get("target").asInt())));
       case EDIT -> new Content.Edit(target, text, markup);
       case DELETE -> new Content.Delete(map(message.get("targets"), one -> id(one.asInt())));
       case TIMER -> new Content.Timer(timer);
@@ -223,6 +227,16 @@ record Story(JsonNode json) {
                   : new Content.Previous(id(previous.get(0).asInt()), previous.get(1).asLong()),
               message.has("poll") ? poll(text, message.get("poll").asText()) : null);
     };
+  }
+
+  /** Zeros if the message is no poll. */
+  private Hash pollHash(int number) {
+    for (JsonNode message : json.get("messages")) {
+      if (message.get("id").asInt() == number && message.has("poll")) {
+        return poll(message.get("text").asText(), message.get("poll").asText()).hash();
+      }
+    }
+    return id(0);
   }
 
   private static Poll poll(String text, String kind) {

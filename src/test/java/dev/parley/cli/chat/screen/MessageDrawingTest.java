@@ -72,7 +72,7 @@ class MessageDrawingTest {
   void a_poll_shows_its_votes_and_the_users_own_at_once() {
     ChatMessage poll =
         stage.add(chat, ada, null, Content.Text.of(Poll.of("Day?", List.of("Sat", "Sun"))));
-    stage.changes(chat, ada, new Content.Vote(poll.id(), List.of(1)));
+    stage.changes(chat, ada, new Content.Vote(poll.id(), List.of(1), poll.poll().hash()));
 
     new Commands(drawn.model, Path.of("")).run("/vote 2");
 
