@@ -161,6 +161,29 @@ test('a poll that claims to repeat another does not get its votes', async contex
   assert.deepEqual(await countsAfter(context, [vote, other], [asked]), ['Pizza? 1,0', 'Sell the boats? 0,0']);
 });
 
+test('only its author’s edits make the words of a message be indexed again', async context => {
+  const { messages } = await device(context);
+  const text = message(ADA, { type: TEXT, text: 'hello' });
+  await messages.add(CHAT, [text]);
+  const normalize = context.mock.method(String.prototype, 'normalize');
+  const indexed = () => normalize.mock.calls.map(call => call.this);
+
+  await messages.add(CHAT, [message(BEN, { type: EDIT, target: text.id, text: 'forged' })]);
+  await messages.add(CHAT, [message(BEN, { type: REACTION, target: text.id, emoji: '👍' })]);
+  assert.deepEqual(indexed(), []);
+
+  await messages.add(CHAT, [message(ADA, { type: EDIT, target: text.id, text: 'bye' })]);
+  assert.deepEqual(indexed(), ['hello', 'bye']);
+});
+
+test('stacked marks are indexed in linear time', () => {
+  // Sorting these marks would take a trillion steps, and the test would time out.
+  const marks = '\u0344'.repeat(500_000) + '\u0f73'.repeat(500_000);
+  const filterFor = (text: string) => filterOf(message(BEN, { type: TEXT, text }));
+
+  assert.equal(filterFor(`Él${marks}ise`), filterFor('elise'));
+});
+
 test('10 000 reactions to one message take the room of one, and harm no other message', async context => {
   const { messages, rows, views } = await device(context);
   const [text, other] = [message(ADA, { type: TEXT, text: 'one' }), message(ADA, { type: TEXT, text: 'two' })];

@@ -8,7 +8,7 @@ import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
 import { blockRow } from './search/blocks';
-import { filterOf } from './search/filter';
+import { filterOf, haveSameFilter } from './search/filter';
 
 /** How far back to look for a message to show in the list. */
 const LOOK_BACK = 1_000;
@@ -150,13 +150,16 @@ export class Rows {
     return rows.map(row => this.cipher.open<Message>(row));
   }
 
-  /** Stores a message. If it has an earlier version, `get` must have read that. */
-  async put(message: Message, due: Time | undefined): Promise<void> {
+  /**
+   * Stores a message. If it has an earlier version, `get` must have read that.
+   * @param before that version; with it, a reaction or a vote does not build the filter again
+   */
+  async put(message: Message, due: Time | undefined, before?: Message): Promise<void> {
     const row = messageRow(this.cipher, this.number, message, due);
     const old = this.places.get(message.id);
     if (old !== undefined && old !== row.order) await this.delete(message.id);
     this.places.set(message.id, row.order);
-    this.index(row.order, filterOf(message));
+    if (old !== row.order || !before || !haveSameFilter(before, message)) this.index(row.order, filterOf(message));
     await this.messages.put(row);
   }
 

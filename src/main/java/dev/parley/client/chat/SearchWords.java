@@ -46,7 +46,9 @@ record SearchWords(List<String> folded) {
    * words; if the text gets too long, its end is cut off.
    */
   private static String fold(String text) {
-    String decomposed = Normalizer.normalize(text, Normalizer.Form.NFKD);
+    // Normalizing sorts each run of marks, which takes quadratic time.
+    String decomposed =
+        Normalizer.normalize(MARKS.matcher(text).replaceAll(""), Normalizer.Form.NFKD);
     String folded = MARKS.matcher(decomposed).replaceAll("").toUpperCase(Locale.ROOT);
     return folded.length() > MAX_FOLDED ? folded.substring(0, MAX_FOLDED) : folded;
   }

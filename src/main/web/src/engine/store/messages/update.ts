@@ -327,7 +327,7 @@ export class Update {
     const erased = !view.admin || knowsAdmins ? erasedOf(view) : undefined;
     const after = erased ? remainsOf(next, erased) : next;
     const due = dueOf(after, view, this.now, retryAt);
-    await this.rows.put(after, due);
+    await this.rows.put(after, due, before);
     if (erased && !before?.erased) {
       if (before) this.rows.shred(after.id);
       this.rows.shredCopies(this.chat.id);

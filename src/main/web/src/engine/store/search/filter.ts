@@ -3,7 +3,7 @@ import type { Address } from '../../../model';
 import { fragmentsOf, wordsOf } from '../../../search-words';
 import { hex } from '../../base/bytes';
 import { contentIn, EDIT, TEXT } from '../../protocol/content';
-import type { Message } from '../documents';
+import type { Change, Message } from '../documents';
 
 /** With these, one filter in 100 seems to have a fragment that it does not have. */
 const BITS_PER_FRAGMENT = 10;
@@ -29,14 +29,25 @@ export function hasAll(bytes: Uint8Array, start: number, length: number, hashes:
   return true;
 }
 
+/** The edits of others never count. */
+const editsOf = ({ author, changes = [] }: Message): Change[] =>
+  changes.filter(one => one.type === EDIT && one.author === author);
+
+/** All that the filter of a message depends on. */
+const sourceOf = (message: Message): string =>
+  JSON.stringify([message.text, message.control, message.closed, message.erased, editsOf(message).map(({ id }) => id)]);
+
+/** Whether two versions of a message have the same filter. That is much cheaper than building it. */
+export const haveSameFilter = (one: Message, other: Message): boolean => sourceOf(one) === sourceOf(other);
+
 /**
- * In hex, and empty if there is nothing to find. It covers the text and the edits in the row, since a later op can
- * change which of them counts.
+ * In hex, and empty if there is nothing to find. It covers the text and its author's edits, since a later op can change
+ * which of them counts.
  */
 export function filterOf(message: Message): string {
   const text = message.closed || message.erased ? undefined : contentIn(message);
   if (text?.type !== TEXT) return '';
-  const edits = (message.changes ?? []).flatMap(({ content }) => (content.type === EDIT ? content : []));
+  const edits = editsOf(message).flatMap(({ content }) => (content.type === EDIT ? content : []));
   const fragments = new Set([
     authorFragment(message.author),
     ...[text, ...edits].flatMap(({ mentions = [] }) => mentions.map(({ user }) => mentionFragment(user))),
