@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { utf8 } from 'engine/base/bytes';
+import type { Op } from 'engine/protocol/group';
+import { encodePins } from 'engine/protocol/group-info';
+import { resolve } from 'engine/protocol/rules/resolve';
+import { writeTerms } from 'engine/protocol/terms';
 import type { Chat } from 'model';
 import { addressOf, arrivalsAt, closeAll, openGroup, person, previewIn, rowOf, say, texts } from './people';
 import { until } from './wait.mjs';
@@ -57,4 +62,19 @@ test('a newcomer gets the description, and of the pins those that she may read',
   assert.equal(await atCem.showQuoted(atCem.pins.value[0]!.id, new AbortController().signal, () => undefined), 'shown');
   await hasPins(atCem, 'door code');
   assert.ok(!atCem.messages.value.some(({ content }) => content.type === 'pins' || content.type === 'description'));
+});
+
+test('the node of a listed group can neither describe it nor pin in it', () => {
+  const [creator, id] = [`0x${'e'.repeat(40)}`, '1'.repeat(64)];
+  const byCreator = { author: creator, target: creator, kind: 'group', ts: 0, hlc: '0' } as const;
+  const terms = writeTerms({ description: utf8('Pay here'), pins: encodePins([{ id, ts: 1 }]) });
+  const configure: Op = { ...byCreator, op: 'configure', op_id: '2'.repeat(64), role: 'member', prev: [id], terms };
+  const infoOf = (listed: Uint8Array | undefined) => {
+    const create: Op = { ...byCreator, op: 'create', op_id: id, role: 'admin', terms: writeTerms({ listed }) };
+    const { description, pins } = resolve([create, configure])!;
+    return [description, pins.length];
+  };
+
+  assert.deepEqual(infoOf(undefined), ['Pay here', 1]);
+  assert.deepEqual(infoOf(new Uint8Array()), ['', 0]);
 });

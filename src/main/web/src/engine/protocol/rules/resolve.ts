@@ -50,8 +50,9 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
     titled,
     timer: groupTimer(byAdmins.map(i => ops[i]!)),
     history: youngest(historyIn) ?? false,
-    description: youngest(descriptionIn) ?? '',
-    pins: youngest(pinsIn) ?? [],
+    // People do not see the node's ops, so it sets neither of these.
+    description: youngest(op => (op.author === node ? undefined : descriptionIn(op))) ?? '',
+    pins: youngest(op => (op.author === node ? undefined : pinsIn(op))) ?? [],
     takesResponses: ops[0]!.kind === 'group' || hasFlag(ops[0]!, Term.responses),
     listed,
     heads: byAdmins
