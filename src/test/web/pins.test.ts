@@ -78,3 +78,21 @@ test('the node of a listed group can neither describe it nor pin in it', () => {
   assert.deepEqual(infoOf(undefined), ['Pay here', 1]);
   assert.deepEqual(infoOf(new Uint8Array()), ['', 0]);
 });
+
+test('the pin of a message that an admin has deleted makes room', async () => {
+  const { atAda, atBen } = await club(false);
+  await say(atBen, 'spam');
+  await until(() => texts(atAda).includes('spam'), 'the spam');
+  await say(atAda, ...'abcde');
+  for (const text of [...'abcd', 'spam']) await atAda.pin(idOf(atAda, text), true);
+  await atAda.delete([idOf(atAda, 'spam')]);
+  await hasPins(atAda, ...'dcba');
+
+  await atAda.pin(idOf(atAda, 'e'), true);
+
+  await until(() => atAda.pins.value[0]?.text === 'e', 'the new pin');
+  assert.deepEqual(
+    atAda.pins.value.map(({ text }) => text),
+    [...'edcba'],
+  );
+});

@@ -9,6 +9,8 @@ import dev.parley.client.GroupInfo;
 import dev.parley.client.GroupInfo.Pin;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.MessageView;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.Position;
 import dev.parley.protocol.GroupState;
@@ -31,6 +33,14 @@ record Pins(ChatReader reader, Hash group) {
 
   private Optional<FullMessage> stored(Pin pin) {
     return Optional.ofNullable(reader.storage.history().findUnchanged(group, pin.id()));
+  }
+
+  /** A message that an admin has deleted is only hidden at first, and erased days later. */
+  private boolean isGone(Pin pin) {
+    FullMessage message = reader.storage.history().find(group, pin.id());
+    ChatFacts facts = reader.view().facts(new Recipient.Group(group));
+    return message != null
+        && message.view(facts, reader.nowMs()).state() != MessageView.State.SHOWN;
   }
 
   /** See {@link ChatClient#pinned}. */
@@ -74,14 +84,14 @@ record Pins(ChatReader reader, Hash group) {
     return change(idOf(new Pin(id, 0)), List.of());
   }
 
-  /** It also drops the pins of erased messages: nobody sees them, so nobody would unpin them. */
+  /** It also drops the pins of deleted messages: nobody sees them, so nobody would unpin them. */
   private Receipt change(Hash dropped, List<Pin> added) {
     GroupClient groups = reader.client.plain().groups();
     List<MemberOp> ops = await(groups.ops(group));
     List<Pin> pins = new ArrayList<>(added);
     GroupInfo.of(GroupState.of(ops), ops).pins().stream()
         .filter(pin -> !idOf(pin).equals(dropped))
-        .filter(pin -> stored(pin).filter(message -> message.posted().erased() != null).isEmpty())
+        .filter(pin -> !isGone(pin))
         .limit(GroupInfo.MAX_PINS - added.size())
         .forEach(pins::add);
     return await(groups.sender().send(group, Change.configure(GroupInfo.termsOf(pins))));

@@ -150,12 +150,19 @@ export class GroupActions implements Model {
     await this.configure(chat, () => ({ description }));
   }
 
-  /** It also drops the pins of erased messages: nobody sees them, so nobody could unpin them. */
-  async pin(chat: ChatId, { id, ts, attempts = [] }: Message, isPinned: boolean): Promise<void> {
+  /** It also drops the pins of messages that are gone: nobody sees them, so nobody could unpin them. */
+  async pin(
+    chat: ChatId,
+    { id, ts, attempts = [] }: Message,
+    isPinned: boolean,
+    isGone: (message: Message) => boolean,
+  ): Promise<void> {
     const { db, tables } = this.present.session.store;
     const dropped = new Set([id, ...attempts]);
-    for (const pin of (await this.present.groups.state(chat))?.pins ?? [])
-      if ((await db.message(tables.chat.numberOf(chat)!, pin.id))?.erased) dropped.add(pin.id);
+    for (const pin of (await this.present.groups.state(chat))?.pins ?? []) {
+      const message = await db.message(tables.chat.numberOf(chat)!, pin.id);
+      if (message && isGone(message)) dropped.add(pin.id);
+    }
     await this.configure(chat, ({ pins }) => {
       const others = pins.filter(pin => !dropped.has(pin.id));
       return { pins: encodePins(isPinned ? [{ id, ts }, ...others].slice(0, MAX_PINS) : others) };

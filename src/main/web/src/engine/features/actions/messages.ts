@@ -137,7 +137,7 @@ export class MessageActions {
 
   async pin(target: Target, isPinned: boolean): Promise<void> {
     if (!isStored(target)) throw new Refusal({ code: 'refused', detail: 'not sent yet' });
-    await (await this.groupActions()).pin(this.chat, target, isPinned);
+    await (await this.groupActions()).pin(this.chat, target, isPinned, one => this.viewOf(one).state !== 'shown');
   }
 
   private async groupActions() {

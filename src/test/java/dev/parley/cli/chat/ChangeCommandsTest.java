@@ -146,6 +146,21 @@ class ChangeCommandsTest {
   }
 
   @Test
+  void the_pin_of_a_message_that_an_admin_has_deleted_makes_room() {
+    String group = ok("alice", "group", "create", "Rowing", bob).out().strip();
+    for (int i = 1; i <= 4; i++) {
+      ok("alice", "pin", group, send("alice", group, "rule " + i));
+    }
+    String spam = send("bob", group, "spam");
+    ok("alice", "pin", group, spam);
+    ok("alice", "delete", group, spam);
+
+    ok("alice", "pin", group, send("alice", group, "rule 5"));
+
+    assertThat(ok("alice", "read", group, "--pinned").out()).contains("rule 1", "rule 5");
+  }
+
+  @Test
   void an_admin_pins_messages_and_describes_the_group() {
     String group = ok("alice", "group", "create", "Rowing", bob).out().strip();
     String code = send("bob", group, "door: 1234");
