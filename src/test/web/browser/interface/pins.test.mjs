@@ -19,7 +19,7 @@ test('the bar goes to each pinned message in turn, and an admin unpins them', ()
     await bar(page, /Mine is fine/).waitFor();
 
     await steps(messageMenu('Mine is fine'), choose('Unpin'))(page);
-    await bar(page, /^Pinned message\W*Welcome, Mara/).waitFor();
+    await bar(page, /^Priya.* · Pinned message\W*Welcome, Mara/).waitFor();
     await steps(messageMenu('Welcome, Mara'), choose('Unpin'))(page);
     await page.locator('.pin-bar').waitFor({ state: 'detached' });
   }));

@@ -5,6 +5,7 @@ import { Quote } from '../chat/quote';
 import { jumpToQuoted } from '../chat/quote-jump';
 import { Icon } from '../components/icon';
 import { describeFiles } from '../files/describe-files';
+import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 
 /** Shows one pinned message above the chat. A tap goes to it, and then the bar shows the next one. */
@@ -20,12 +21,23 @@ export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {
   const jump = async (): Promise<void> => {
     if (await jumpToQuoted(chat, undefined, id)) setNext(pins[index + 1]?.id);
   };
+  const label = pins.length > 1 ? t('pin.oneOf', { number: index + 1, total: pins.length }) : t('pin.message');
+  // Its author can edit it after it was pinned. So the name comes first, where it is never cut off.
+  const name = author && (author.isMe ? t('message.you') : <Name person={author} />);
   return (
     <div class="pin-bar">
       <Icon name="pin" />
       <Quote
         author={undefined}
-        heading={pins.length > 1 ? t('pin.oneOf', { number: index + 1, total: pins.length }) : t('pin.message')}
+        heading={
+          name ? (
+            <>
+              {name} · {label}
+            </>
+          ) : (
+            label
+          )
+        }
         text={author ? text || (files ? describeFiles(files) : '') : t('pin.load')}
         files={files}
         onClick={() => void jump()}
