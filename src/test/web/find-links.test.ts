@@ -12,6 +12,7 @@ test('web addresses, mail addresses and phone numbers are links, without the pun
     ['www.example.org/boats', 'https://www.example.org/boats'],
     ['Www.Example.org', 'https://www.example.org/'],
     ['ada.f+club@mail.example.co.uk', 'mailto:ada.f+club@mail.example.co.uk'],
+    ["sean.o'brien@example.org", "mailto:sean.o'brien@example.org"],
     ['01712345678@example.org', 'mailto:01712345678@example.org'],
     ['+49 171 2345678', 'tel:+491712345678'],
     ['+49 (0)30 123 45-67', 'tel:+49301234567'],
@@ -60,4 +61,11 @@ test('hostile texts take linear time', () => {
         'www.a.example',
         'https://www.a.example/',
       ]);
+});
+
+test('the end of a mail address is no link to somebody else', () => {
+  for (const start of ['sean.o’', 'r&', 'an\u00ad', 'an\ufeff', 'a(', "jürgen.o'"])
+    assert.deepEqual(linksIn(`${start}brien@example.org`), [], start);
+  for (const text of ['Ada <ada@example.org>', "'ada@example.org'", 'an („ada@example.org“)'])
+    assert.deepEqual(linksIn(text), [['ada@example.org', 'mailto:ada@example.org']], text);
 });

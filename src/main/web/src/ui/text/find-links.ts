@@ -13,16 +13,18 @@ type Target = Pick<Link, 'href' | 'label'>;
 
 /** Not in the middle of a word, a path or an address. */
 const AT_START = /(?<![\p{L}\p{M}\p{N}_.+%@/-])/u.source;
+/** After a space, with at most brackets and quotes between. The end of an address would be that of somebody else. */
+const MAIL_START = /(?<=(?:^|\p{White_Space})[\p{Ps}\p{Pi}\p{Pf}<"'¿¡]{0,3})/u.source;
 /** Ends at spaces, quotes and characters that change the direction of text. */
 const WEB_REST = /[^\s<>"'\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/u.source;
 /** Only ASCII, so that no letter can pass for another. With a colon and a path, it is an address for Git or SSH. */
-const MAIL = /\w[\w.+-]{0,63}@(?:[a-z\d-]{1,63}\.){1,8}[a-z]{2,24}(?![\p{L}\p{N}@-]|[.:][\p{L}\p{N}])/u.source;
+const MAIL = /\w[\w.+'-]{0,63}@(?:[a-z\d-]{1,63}\.){1,8}[a-z]{2,24}(?![\p{L}\p{N}@-]|[.:][\p{L}\p{N}])/u.source;
 /** It is matched only to skip it, since its end can look like a phone number. */
 const IBAN = /\b[a-z]{2}\d\d(?: [a-z\d]{4}){2,7}(?: \d{1,3})?/u.source;
 /** All digits in a row, so that no part of a longer number is taken for a phone number. */
 const DIGITS = /\+?(?:\d|\(\+?\d{1,5}\))(?:(?: ?[/\u2011-] ?|[ \u00a0\u202f])?(?:\d|\(\d{1,5}\)))*/u.source;
 const CANDIDATE = new RegExp(
-  `(?<web>(?:https?://|${AT_START}www\\.)${WEB_REST})|${AT_START}(?<mail>${MAIL})|${IBAN}|(?<digits>${DIGITS})`,
+  `(?<web>(?:https?://|${AT_START}www\\.)${WEB_REST})|${MAIL_START}(?<mail>${MAIL})|${IBAN}|(?<digits>${DIGITS})`,
   'giu',
 );
 
