@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { Address, ChatId, Role } from '../../model';
 import type { Network } from '../../network';
+import { clampDays } from '../base/time';
 import { clean } from '../protocol/names';
 import { isAddress, isHash, require } from '../protocol/wire';
 import type { ListedRoster } from '../store/documents';
@@ -70,7 +71,7 @@ function rosterOf(
     people,
     role: role === 'admin' ? role : 'member',
     stored,
-    settings: { messageDays, fileDays, quota, largestFile },
+    settings: { messageDays: clampDays(messageDays), fileDays: clampDays(fileDays), quota, largestFile },
     ...(role === 'admin' && waiting.length > 0 && { waiting: waiting.slice(0, MAX_WAITING) }),
     ...shortened(old?.id === id ? old : undefined, messageDays),
   };

@@ -1,6 +1,7 @@
 /** Keeps the connection status. */
 import { computed, signal, type Signal } from '@preact/signals';
 import type { Problem, Time } from '../../model';
+import { clampDays } from '../base/time';
 import type { Room } from '../store/room';
 import { CONNECTING, type Status } from '../store/status';
 import type { WriteNotice } from '../store/store';
@@ -17,12 +18,13 @@ export interface WireStatus {
 }
 
 const integer = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? (value as number) : undefined);
+const days = (value: unknown): number | undefined => integer(value) && clampDays(value as number);
 
 export const statusOf = (wire: WireStatus): Partial<Status> => ({
   version: /^\d+\.\d+\.\d+/.exec(String(wire.version))?.[0],
   catchingUp: wire.catching_up === true,
-  messageDays: integer(wire.message_days),
-  fileDays: integer(wire.file_days),
+  messageDays: days(wire.message_days),
+  fileDays: days(wire.file_days),
   largestFile: integer(wire.largest_file),
   equal: Array.isArray(wire.replicated) ? wire.replicated.filter(Number.isSafeInteger) : [],
 });
