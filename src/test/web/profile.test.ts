@@ -117,13 +117,15 @@ test('a new picture and name show with the next message, also in a group', async
   await until(() => rowOf(ben, group)!.last!.author.picture === URL, 'the picture');
 });
 
-test('a recreated group keeps its picture and its timer', async () => {
+test('a recreated group keeps its description, its picture and its timer', async () => {
   const ada = await person('Ada');
   const group = await ada.groups.create('group', 'Tea', []);
   await (await openGroup(ada, group)).setTimer(3_600);
   await ada.groups.setPicture(group, PICTURE);
+  await ada.groups.setDescription(group, 'Tuesdays');
 
-  const { conversation } = await openGroup(ada, await ada.groups.recreate(group, []));
+  const { conversation, description } = await openGroup(ada, await ada.groups.recreate(group, []));
 
   assert.deepEqual([conversation.value.picture, conversation.value.timer], [URL, 3_600]);
+  await until(() => description.value === 'Tuesdays', 'the description');
 });

@@ -23,6 +23,7 @@ import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -158,7 +159,7 @@ public final class GroupClient {
 
   /** Creates a group or channel with initial members. */
   public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
-    return create(kind, title, members, Terms.NONE);
+    return create(kind, title, members, Terms.NONE, "");
   }
 
   /**
@@ -168,12 +169,13 @@ public final class GroupClient {
    */
   public Future<Receipt> create(
       ChatKind kind, String title, Map<Address, Role> members, boolean history) {
-    return create(kind, title, members, history ? Terms.NONE.with(Term.HISTORY, 1) : Terms.NONE);
+    return create(
+        kind, title, members, history ? Terms.NONE.with(Term.HISTORY, 1) : Terms.NONE, "");
   }
 
   /** The readers of an encrypted channel must be able to ask for keys, so it takes responses. */
   private Future<Receipt> create(
-      ChatKind kind, String title, Map<Address, Role> members, Terms given) {
+      ChatKind kind, String title, Map<Address, Role> members, Terms given, String description) {
     if (encrypts() && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
       return Future.failedFuture(full());
     }
@@ -183,6 +185,11 @@ public final class GroupClient {
     Bytes nonce = Bytes.of(random);
     Hash chat = Ids.groupChat(requests.address(), kind, nonce);
     kinds.put(chat, kind);
+    List<Change> changes = new ArrayList<>();
+    members.forEach((user, role) -> changes.add(Change.add(user, role)));
+    if (!description.isEmpty()) {
+      changes.add(Change.configure(GroupInfo.termsOf(description)));
+    }
     return sender.create(
         signed ->
             MemberOp.of(
@@ -196,7 +203,7 @@ public final class GroupClient {
                 List.of(),
                 terms,
                 signed),
-        members.entrySet().stream().map(one -> Change.add(one.getKey(), one.getValue())).toList());
+        changes);
   }
 
   /**
@@ -402,9 +409,9 @@ public final class GroupClient {
   }
 
   /**
-   * Recreates a group with the same title, picture, timer, history setting, members and roles, and
-   * with this user as its creator. That is the only way to get rid of a creator whose key was
-   * stolen.
+   * Recreates a group with the same title, description, picture, timer, history setting, members
+   * and roles, and with this user as its creator. That is the only way to get rid of a creator
+   * whose key was stolen.
    *
    * @param without the members to leave out
    */
@@ -420,7 +427,11 @@ public final class GroupClient {
                       .filter(user -> !without.contains(user.getKey()))
                       .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
               return create(
-                  state.group().kind(), state.group().title(), members, settings(ops, state));
+                  state.group().kind(),
+                  state.group().title(),
+                  members,
+                  settings(ops, state),
+                  GroupInfo.of(state, ops).description());
             });
   }
 

@@ -158,7 +158,7 @@ final class GroupCommand extends Command {
 
     Renew() {
       super(
-          "Recreate a group with the same title, picture, timer, history setting, members and roles, and notify the old group.",
+          "Recreate a group with the same title, description, picture, timer, history setting, members and roles, and notify the old group.",
           "Use this if the creator's key was stolen, since nobody can remove the creator.",
           "Prints the new chat id.");
     }

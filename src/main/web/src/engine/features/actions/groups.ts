@@ -64,6 +64,7 @@ export class GroupActions implements Model {
     title: string,
     members: ReadonlyMap<Address, Role>,
     values: TermValues,
+    description = '',
   ): Promise<ChatId> {
     const { self } = this.present.session;
     requireRoom([self, ...members.keys()]);
@@ -82,7 +83,14 @@ export class GroupActions implements Model {
       title: clean(title),
       ...(terms && { terms }),
     };
-    await this.write(() => this.writer.create(chat, [create, ...adds]));
+    const describe: Change = {
+      op: 'configure',
+      target: self,
+      role: 'member',
+      kind,
+      terms: writeTerms({ description: utf8(description) }),
+    };
+    await this.write(() => this.writer.create(chat, [create, ...adds, ...(description ? [describe] : [])]));
     return chat;
   }
 
@@ -206,7 +214,7 @@ export class GroupActions implements Model {
       timer: state.timer ? uint(state.timer, 4) : undefined,
       history: state.history ? historyTerm(true) : undefined,
     };
-    const next = await this.found(state.create.kind, state.title, members, terms);
+    const next = await this.found(state.create.kind, state.title, members, terms, state.description);
     // The readers of a channel cannot post. The others find the new one in their lists.
     if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;
     const text = `This group goes on as ${next}`;

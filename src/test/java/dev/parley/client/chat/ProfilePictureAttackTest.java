@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.GroupInfo;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.GroupUpdate.Action;
@@ -15,8 +16,10 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import java.nio.ByteBuffer;
@@ -117,8 +120,9 @@ class ProfilePictureAttackTest {
   }
 
   @Test
-  void a_recreated_group_keeps_its_picture_and_its_timer() {
+  void a_recreated_group_keeps_its_description_its_picture_and_its_timer() {
     Hash chat = group();
+    await(alice.groups().setDescription(chat, "Tuesdays"));
     await(alice.groups().setTimer(chat, Duration.ofHours(1)));
     await(alice.groups().setPicture(chat, PICTURE));
 
@@ -126,6 +130,8 @@ class ProfilePictureAttackTest {
 
     assertThat(await(alice.groups().picture(renewed))).contains(PICTURE);
     assertThat(await(alice.timer(new Recipient.Group(renewed)))).hasHours(1);
+    List<MemberOp> ops = await(alice.groups().ops(renewed));
+    assertThat(GroupInfo.of(GroupState.of(ops), ops).description()).isEqualTo("Tuesdays");
   }
 
   @Test
