@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { goTo, press, steps, WORDS } from '../screens/steps.mjs';
+import { chat, goTo, press, steps, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const open = (page, name) => goTo({ at: 'settings', page: name })(page);
@@ -24,6 +24,29 @@ test('a language of another region is better than English, and Arabic is written
     await page.getByRole('radio', { name: /العربية.*Not yet reviewed/ }).check();
 
     await page.locator('html[lang="ar"][dir="rtl"]').waitFor();
+  }));
+
+test('in Arabic, the time beside a Latin text begins on the right, and a Latin title is cut at its end', () =>
+  visit('', { locale: 'ar', viewport: { width: 280, height: 600 } }, async page => {
+    await page.locator('html[dir="rtl"]').waitFor();
+    await chat('Harbour crew')(page);
+    /** The left edges of the first and the last character of an element's text. */
+    const ends = locator =>
+      locator.evaluate(({ firstChild: text }) =>
+        [0, text.length - 1].map(at => {
+          const range = new Range();
+          range.setStart(text, at);
+          range.setEnd(text, at + 1);
+          return range.getBoundingClientRect().left;
+        }),
+      );
+
+    const [hour, period] = await ends(page.locator('.theirs .words:dir(ltr) > .meta').last());
+    assert.ok(hour > period);
+
+    const [first, last] = await ends(page.locator('.chat-identity .name'));
+    const { x, width } = await page.locator('.chat-identity button').boundingBox();
+    assert.ok(first >= x - 1 && last > x + width);
   }));
 
 test('a text that a language lacks is shown in English', () =>

@@ -91,8 +91,8 @@ function LinkRow({ link }: { link: Link }): JSX.Element {
         <span class="link-icon">
           <Icon name="link" />
         </span>
-        <b class="truncated">
-          <bdi>{purposeOf(link)}</bdi>
+        <b class="truncated" dir="auto">
+          {purposeOf(link)}
         </b>
       </span>
       <Cell label={t('links.maker')}>{maker && <bdi>{nameOf(maker)}</bdi>}</Cell>

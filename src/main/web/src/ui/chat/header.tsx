@@ -55,7 +55,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
         <ChatFlag chat={conversation} size={38} />
         <div>
           <h1 ref={heading} tabIndex={-1}>
-            <button type="button" title={t('details.title')} onClick={showDetails}>
+            <button type="button" class="truncated" title={t('details.title')} onClick={showDetails}>
               <TitleOf chat={conversation} />
             </button>
             {conversation.muted && <Icon name="mute" inline label={t('mute.muted')} />}

@@ -40,7 +40,7 @@ export function Field({ label, onInput, type = 'text', verbatim, rows, ...attrib
       <small>{label}</small>
       <Input
         {...((rows ? { rows } : { type }) as { type: 'text' })}
-        dir="auto"
+        dir={type === 'text' && !attributes.value ? undefined : 'auto'}
         autocomplete="off"
         {...(verbatim && VERBATIM)}
         {...attributes}

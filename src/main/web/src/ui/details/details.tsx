@@ -66,8 +66,8 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
     <section ref={page} class="page details" aria-label={t('details.title')} hidden={hidden}>
       <header class={scrolled ? 'bar scrolled' : 'bar'}>
         {isBeside ? pencil : <IconButton icon="back" label={t('back')} onClick={back} />}
-        <span class="bar-title name truncated" aria-hidden="true">
-          <bdi>{titleOf(conversation)}</bdi>
+        <span class="bar-title truncated" aria-hidden="true">
+          <bdi class="name">{titleOf(conversation)}</bdi>
         </span>
         {isBeside ? <IconButton icon="close" label={t('close')} onClick={back} /> : pencil}
       </header>

@@ -4,7 +4,7 @@ import { hasExpired } from '../../file-format';
 import type { Attachment, Chat, FileState, Format, Message, Time } from '../../model';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
-import { t } from '../shared/texts';
+import { fill, t } from '../shared/texts';
 import { date } from '../shared/time';
 import { bytes } from '../shared/units';
 
@@ -86,5 +86,5 @@ const typeOf = (name: string): string | undefined => /.\.([a-z0-9]{1,10})$/i.exe
 /** For example "PDF, 1.2 MB". */
 export function describeFile(name: string, size: number): string {
   const type = typeOf(name);
-  return type ? `${type}, ${bytes(size)}` : bytes(size);
+  return type ? fill('{type}, {size}', { type, size: bytes(size) }) : bytes(size);
 }

@@ -87,7 +87,7 @@ function HomeBar(): JSX.Element {
     <header class="bar list-bar">
       <Logo />
       <h1 class="truncated" tabIndex={-1}>
-        <bdi>{appName(parley)}</bdi>
+        <bdi class="name">{appName(parley)}</bdi>
       </h1>
       {/* A phone shows the filters as soon as the search is tapped. */}
       {columns.value > 1 && (

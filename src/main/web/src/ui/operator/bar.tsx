@@ -38,7 +38,7 @@ export function OperatorBar(): JSX.Element {
       {isNarrow ? <IconButton icon="back" label={t('bar.back')} onClick={showChats} /> : <Logo />}
       <div class="board-title">
         <h1 ref={heading} tabIndex={-1} class={network && 'truncated'}>
-          {network ? <bdi>{network.name}</bdi> : t('bar.title')}
+          {network ? <bdi class="name">{network.name}</bdi> : t('bar.title')}
         </h1>
         {network && <Badge look="tag">{t('bar.private')}</Badge>}
       </div>

@@ -57,7 +57,7 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
               message={message}
               wanted={found.text}
               flag={<PersonFlag person={message.author} />}
-              title={message.own ? <span class="name">{t('message.you')}</span> : <Name person={message.author} />}
+              title={message.own ? <bdi class="name">{t('message.you')}</bdi> : <Name person={message.author} />}
               onClick={() => void show(message)}
             />
           ))}

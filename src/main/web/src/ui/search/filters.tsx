@@ -32,7 +32,7 @@ const authorOption = (author: Person, me: string): Option => ({
   filter: { author },
   view: () => [
     <PersonFlag person={author} size={24} />,
-    author.address === me ? <span class="name">{t('message.you')}</span> : <Name person={author} />,
+    author.address === me ? <bdi class="name">{t('message.you')}</bdi> : <Name person={author} />,
   ],
 });
 

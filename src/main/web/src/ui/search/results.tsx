@@ -87,7 +87,7 @@ function People({ people }: { people: readonly Person[] }): JSX.Element {
               <button type="button" class="chat-row search-hit" onClick={() => void run(() => open(person))}>
                 {person.isMe ? <NoteFlag /> : <PersonFlag person={person} />}
                 <span class="chat-row-title">
-                  {person.isMe ? <span class="name">{t('self')}</span> : <Name person={person} marks />}
+                  {person.isMe ? <bdi class="name">{t('self')}</bdi> : <Name person={person} marks />}
                 </span>
                 <span class="chat-row-preview">
                   <span class="preview-text">{groups[0] && t('search.memberOf', { group: groups[0] })}</span>

@@ -84,7 +84,11 @@ function describe({ name, added, seen, isThis }: OwnDevice) {
   );
   return {
     icon: /phone|ipad|android|handy/i.test(name) ? 'mobile' : 'laptop',
-    label: <bdi class="name one-line">{name}</bdi>,
+    label: (
+      <span class="one-line">
+        <bdi class="name">{name}</bdi>
+      </span>
+    ),
     detail: (
       <>
         {active}
