@@ -11,9 +11,6 @@ const FOLDER = fileURLToPath(new URL('src/texts', import.meta.url));
 /** The texts of the admin's page. Few people see them, so the English ones are not part of the first screen. */
 const isForOperator = key => key.startsWith('operator.');
 
-/** Translations of what a node says about its problems. The English words are the node's. */
-const isOfNode = key => key.startsWith('nodeProblem.');
-
 const formsOf = text => (typeof text === 'string' ? [text] : Object.values(text));
 const placeholdersIn = form => form.match(/\{[^{}]*\}?|\}/g) ?? [];
 
@@ -35,9 +32,9 @@ function mistakesIn(text, english) {
 /** The texts of a file that can be shown. Translation tools leave empty ones, and keep those that English has lost. */
 function usable(file, texts, english) {
   const isComplete = text => formsOf(text).every(Boolean) && (typeof text === 'string' || 'other' in text);
-  const kept = select(texts, (key, text) => (key in english || isOfNode(key)) && isComplete(text));
+  const kept = select(texts, (key, text) => key in english && isComplete(text));
   const mistakes = Object.entries(kept).flatMap(([key, text]) =>
-    isOfNode(key) ? [] : mistakesIn(text, english[key]).map(mistake => `${file}: "${key}" ${mistake}`),
+    mistakesIn(text, english[key]).map(mistake => `${file}: "${key}" ${mistake}`),
   );
   if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
   return kept;

@@ -13,7 +13,7 @@ const read = (path: string): string => readFileSync(join(SOURCES, path), 'utf8')
 const textsOf = (tag: string): Texts =>
   Object.fromEntries(
     Object.entries(JSON.parse(read(`texts/${tag}.json`)) as Texts).filter(
-      ([key]) => !/^(operator|nodeProblem|language)\./.test(key),
+      ([key]) => !/^(operator|language)\./.test(key),
     ),
   );
 const TEXTS = { en: textsOf('en'), de: textsOf('de') };

@@ -84,7 +84,6 @@ export interface NodeProblem {
   readonly since: Time | null;
   readonly title: string;
   readonly reason: string;
-  readonly values: { readonly [name: string]: number };
   readonly remedy: string;
   /** The path of a page of the documentation, without the node's prefix. */
   readonly help: string | null;

@@ -78,7 +78,6 @@ export function frozen(now: number): NodeState {
     since: now - MINUTE,
     title: 'A group cannot be changed any more',
     reason: `Group ${'c7'.repeat(32)} has more ops than fit in memory, and ${ada.address} wrote most of them.`,
-    values: {},
     remedy: 'If the group was flooded, remove whoever did it, and ask an admin of the group to undo it.',
     help: '/docs/run/problems',
   } as const;
@@ -122,7 +121,6 @@ export function troubled(now: number): NodeState {
         since: now - 20 * MINUTE,
         title: 'Nobody can dial this node',
         reason: 'Other nodes tried to connect to it and could not: TCP port 4001 is closed from outside.',
-        values: { port: 4001 },
         remedy:
           'Open the port in the firewall and forward it on the router. Until then the node takes part, but others do not find it.',
         help: '/docs/run/network',

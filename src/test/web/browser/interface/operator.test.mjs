@@ -55,13 +55,13 @@ test('the summary counts offline nodes but not blocked ones, and does not presen
   });
 });
 
-test('a problem says since when, why and what to do, in the language of the user', async () => {
+test('a problem says since when, why and what to do, and the node’s own words are marked as English', async () => {
   await visit('troubled', { locale: 'de-DE' }, async page => {
     const problem = page.getByRole('region', { name: 'Probleme' }).getByRole('listitem');
-    await problem.getByRole('heading', { name: 'Dieser Knoten ist von außen nicht erreichbar' }).waitFor();
+    await problem.getByRole('heading', { name: 'Nobody can dial this node' }).waitFor();
     await problem.getByText(/^Seit /).waitFor();
-    await problem.getByText('TCP-Port \u20684001\u2069 ist von außen geschlossen').waitFor();
-    await problem.getByText('Das kannst du tun: Öffne den Port in der Firewall').waitFor();
+    await problem.locator('[lang="en"]', { hasText: 'TCP port 4001 is closed' }).waitFor();
+    await problem.getByText('Das kannst du tun: Open the port in the firewall').waitFor();
   });
 });
 

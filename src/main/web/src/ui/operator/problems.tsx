@@ -2,26 +2,17 @@ import type { JSX } from 'preact';
 import type { NodeProblem } from '../../operator';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
-import { fill, translation } from '../shared/texts';
+import { fill } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { BoardCard, HelpLink } from './board';
-import { bytes, duration, moment } from './figures';
+import { moment } from './figures';
 import { t } from './texts';
 import { ToneIcon } from './tone';
 
-const SIZES = new Set(['free', 'low_free', 'min_free']);
-
-/** Formats the values of a problem; the unit follows from each value's name. */
-function figures(values: NodeProblem['values']): Record<string, string | number> {
-  const write = (name: string, value: number): string | number => {
-    if (name === 'port') return String(value);
-    if (SIZES.has(name)) return bytes(value);
-    return name.endsWith('_ms') ? duration(Math.abs(value)) : value;
-  };
-  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, write(name, value)]));
-}
-
 const TONES = { error: 'alarm', warning: 'warn', note: 'quiet' } as const;
+
+/** A node describes its problems in English, as in its log and in the documentation. */
+const inEnglish = (text: string): JSX.Element => <bdi lang="en">{text}</bdi>;
 
 /** What is wrong, worst first, each with what to do about it. */
 export function Problems({ problems }: { problems: readonly NodeProblem[] }): JSX.Element | null {
@@ -46,21 +37,16 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
         fill('{name} ({address})', { name: nameOf(person), address: person.address }),
       )
     : problem.reason;
-  /** A node describes its problems in English. */
-  const translated = (part: 'title' | 'reason' | 'remedy', english: string): JSX.Element | string => {
-    const text = translation.value[`nodeProblem.${problem.code}.${part}`];
-    return typeof text === 'string' ? fill(text, figures(problem.values)) : <bdi lang="en">{english}</bdi>;
-  };
   return (
     <li>
       <ToneIcon tone={TONES[problem.level]} label={t(`problem.${problem.level}`)} />
       <div>
-        <h3>{translated('title', problem.title)}</h3>
+        <h3>{inEnglish(problem.title)}</h3>
         {problem.since !== null && <small>{t('problem.since', { time: moment(problem.since) })}</small>}
       </div>
-      <p>{translated('reason', reason)}</p>
+      <p>{inEnglish(reason)}</p>
       <p class="inset">
-        <b>{t('problem.remedy')}</b> {translated('remedy', problem.remedy)}{' '}
+        <b>{t('problem.remedy')}</b> {inEnglish(problem.remedy)}{' '}
         {problem.help && <HelpLink path={problem.help}>{t('problem.help')}</HelpLink>}
       </p>
     </li>

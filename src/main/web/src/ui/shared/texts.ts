@@ -18,7 +18,7 @@ export type Key = Exclude<keyof typeof en, `operator.${string}`>;
 export { languages };
 
 /** The texts of the user's language. They may be incomplete, and are empty for English. */
-export const translation = signal<Texts>({});
+const translation = signal<Texts>({});
 /** The tag of the user's language. */
 export const language = signal('en');
 

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param sinceMs when it began, in milliseconds since 1970
  * @param reason what was observed, with its figures
- * @param values the figures by name, for translations of the text
+ * @param values the figures by name, for programs that read them
  */
 public record Problem(Code code, long sinceMs, String reason, Map<String, Long> values) {
 
