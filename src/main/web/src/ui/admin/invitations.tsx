@@ -10,7 +10,7 @@ import { describeState, fromNow, isListed, isShareable } from '../links/describe
 import { copyLink } from '../links/share-link';
 import { TurnOff } from '../links/turn-off';
 import { BoardCard } from '../operator/board';
-import { t } from '../operator/texts';
+import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { someNames } from '../shared/descriptions';
@@ -42,7 +42,7 @@ export function Invitations({ network }: { network: Network }): JSX.Element {
     ));
   const poster = (
     <Button look="soft" compact icon="print" onClick={showPoster}>
-      {t('links.showPoster')}
+      {chatText('poster')}
     </Button>
   );
   return (
@@ -109,14 +109,14 @@ function LinkRow({ link }: { link: Link }): JSX.Element {
           </Button>
         )}
         <button type="button" class="link alarm" onClick={turnOff}>
-          {t('links.off')}
+          {chatText('link.off.go')}
         </button>
       </span>
       {joined.length > 0 && (
         <small class="cell-note">
           {link.leadsTo === 'node'
             ? t('links.nodesJoined', { count: used })
-            : t('links.joined', { names: someNames(joined, used) })}
+            : chatText('link.joinedNames', { names: someNames(joined, used) })}
         </small>
       )}
     </li>

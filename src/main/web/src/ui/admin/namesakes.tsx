@@ -4,7 +4,7 @@ import { Button } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Row } from '../components/row';
 import { BoardCard } from '../operator/board';
-import { t } from '../operator/texts';
+import { chatText, t } from '../operator/texts';
 import { useParley } from '../shared/context';
 import { Name, nameOf } from '../shared/person';
 import { date } from '../shared/time';
@@ -34,7 +34,7 @@ export function Namesakes({ admin, network }: { admin: Admin; network: Network }
               aria-label={t('namesakes.removeName', { name: nameOf(person) })}
               onClick={() => askToRemovePerson(admin, person)}
             >
-              {t('remove.action')}
+              {chatText('member.remove')}
             </Button>
           )}
         </Row>

@@ -14,7 +14,7 @@ import { NetworkInviteSheet } from '../links/invite-sheets';
 import { isNearlyFull } from '../network/storage';
 import { BoardCard } from '../operator/board';
 import { bytes } from '../operator/figures';
-import { t } from '../operator/texts';
+import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { Name, nameOf } from '../shared/person';
@@ -57,8 +57,8 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
   const tools = (
     <div class="people-tools">
       <SearchField
-        label={t('people.search')}
-        placeholder={t('people.searchShort')}
+        label={chatText('network.search')}
+        placeholder={chatText('search')}
         value={query.text}
         onInput={text => setQuery({ ...query, text })}
       />
@@ -135,13 +135,13 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
       <Confirm
         title={t('people.promote.title', { name })}
         text={t('people.promote.text')}
-        action={t('people.promote')}
-        onConfirm={() => change(admin.setRole(address, 'admin'), t('people.promoted', { name }))}
+        action={chatText('member.makeAdmin')}
+        onConfirm={() => change(admin.setRole(address, 'admin'), chatText('member.nowAdmin', { name }))}
         onClose={close}
       />
     ));
   const demote = (): void =>
-    void change(admin.setRole(address, 'member'), t('people.demoted', { name })).catch(showError);
+    void change(admin.setRole(address, 'member'), chatText('member.noLongerAdmin', { name })).catch(showError);
   const message = (): void => void parley.people.dialog(address).then(chat => go({ at: 'chat', chat }), showError);
   const showMenu = (anchor: Element): void =>
     openMenu({
@@ -149,10 +149,10 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
       showTitle: true,
       anchor,
       items: [
-        { icon: 'chat', label: t('people.message'), select: message },
+        { icon: 'chat', label: chatText('member.message'), select: message },
         role === 'admin'
-          ? { icon: 'person', label: t('people.demote'), select: demote }
-          : { icon: 'shield', label: t('people.promote'), select: makeAdmin },
+          ? { icon: 'person', label: chatText('member.removeAdmin'), select: demote }
+          : { icon: 'shield', label: chatText('member.makeAdmin'), select: makeAdmin },
         { icon: 'buoy', label: t('replace'), select: () => askToReplace(admin, person) },
         { icon: 'trash', label: t('people.remove'), danger: true, select: () => askToRemovePerson(admin, person) },
       ],
@@ -162,7 +162,7 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
       <span class="cell-main">
         <PersonFlag person={person} size={28} />
         <Name person={person} />
-        {role === 'admin' && <Badge look="tag">{t('people.admin')}</Badge>}
+        {role === 'admin' && <Badge look="tag">{chatText('member.admin')}</Badge>}
       </span>
       <Cell label={t('people.invitedBy')}>{invitedBy && <bdi>{nameOf(invitedBy)}</bdi>}</Cell>
       <Cell label={t('people.joined')}>{brief(since)}</Cell>

@@ -10,7 +10,7 @@ import { Strip } from '../components/strip';
 import { CheckRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useManyJoins } from '../links/use-many-joins';
-import { t } from '../operator/texts';
+import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
@@ -81,10 +81,10 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
   );
   return (
     <Confirm
-      title={t('remove.title', { name })}
+      title={chatText('remove.title', { name })}
       picture={picture}
       text={t(`remove.${kind}.text`)}
-      action={t(options.purge ? 'remove.andPurge' : 'remove.action')}
+      action={options.purge ? t('remove.andPurge') : chatText('member.remove')}
       danger
       disabled={!left && !problem}
       onConfirm={remove}

@@ -7,7 +7,7 @@ import { present } from '../components/modal';
 import { Row } from '../components/row';
 import { BoardCard } from '../operator/board';
 import { bytes } from '../operator/figures';
-import { t } from '../operator/texts';
+import { chatText, t } from '../operator/texts';
 import { change, showError } from './changes';
 
 /** 0 is for ever, or no limit. For the days of files it is as long as messages. */
@@ -17,7 +17,7 @@ const FILE_SIZES = [10e6, 50e6, 100 * 2 ** 20, 500e6, 1e9, 0];
 
 const unlimitedLast = (value: number): number => value || Number.MAX_VALUE;
 
-const describeDays = (count: number): string => (count ? t('settings.days', { count }) : t('settings.forever'));
+const describeDays = (count: number): string => (count ? chatText('link.dayCount', { count }) : t('settings.forever'));
 
 const describeFileDays = (count: number): string => (count ? describeDays(count) : t('settings.likeMessages'));
 
@@ -57,7 +57,7 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
     ));
   };
   return (
-    <BoardCard title={t('settings.title')} action={<small>{t('settings.all')}</small>}>
+    <BoardCard title={chatText('settings')} action={<small>{t('settings.all')}</small>}>
       <SelectRow
         setting="keep"
         value={shown.messageDays}

@@ -14,7 +14,7 @@ import { usePerson } from '../shared/use-person';
 import { BoardCard, type NodeProps } from './board';
 import { bytes } from './figures';
 import { describeRefusal } from './refusal';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 /** Anybody can take any name, so the address is always shown too. */
 const short = (address: Address): string => `${address.slice(0, 8)}…${address.slice(-6)}`;
@@ -57,7 +57,7 @@ export function LargestAuthors({ controls, state }: NodeProps): JSX.Element | nu
         <Confirm
           title={t('block.title', { name: short(blocking) })}
           text={t('authors.block.text')}
-          action={t('block.action')}
+          action={chatText('details.block.action')}
           danger
           onConfirm={() => change(blocking, true)}
           describeError={describeRefusal}
@@ -79,7 +79,7 @@ interface AuthorProps {
 function Author({ address, size, blocked, onPress }: AuthorProps): JSX.Element {
   const isMe = useParley().me.value?.address === address;
   const name = usePerson(size === undefined ? undefined : address)?.name;
-  const action = t(blocked ? 'blocked.unblock' : 'block.action');
+  const action = blocked ? t('blocked.unblock') : chatText('details.block.action');
   const details = [size !== undefined && bytes(size), blocked && t('status.blocked')];
   return (
     <Row

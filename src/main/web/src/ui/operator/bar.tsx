@@ -10,7 +10,7 @@ import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { startOver } from '../shared/route';
 import { columns } from '../shared/viewport';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 const showChats = (): void => startOver({ at: 'list' });
 
@@ -35,17 +35,17 @@ export function OperatorBar(): JSX.Element {
     ));
   return (
     <header class="bar">
-      {isNarrow ? <IconButton icon="back" label={t('bar.back')} onClick={showChats} /> : <Logo />}
+      {isNarrow ? <IconButton icon="back" label={chatText('list.back')} onClick={showChats} /> : <Logo />}
       <div class="board-title">
         <h1 ref={heading} tabIndex={-1} class={network && 'truncated'}>
-          {network ? <bdi class="name">{network.name}</bdi> : t('bar.title')}
+          {network ? <bdi class="name">{network.name}</bdi> : chatText('advanced.status')}
         </h1>
         {network && <Badge look="tag">{t('bar.private')}</Badge>}
       </div>
       {network && <IconButton icon="edit" label={t('bar.rename')} onClick={rename} />}
       {!isNarrow && (
         <Button compact icon="chat" onClick={showChats}>
-          {t('bar.back')}
+          {chatText('list.back')}
         </Button>
       )}
       <a class="icon-button" href="docs" target="_blank" aria-label={t('bar.docs')} title={t('bar.docs')}>

@@ -11,7 +11,7 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { type NodeSheetProps, useFocusInSheet } from './board';
 import { NodeFlag, nodeNames } from './node-name';
 import { describeRefusal } from './refusal';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 /** The bootstrap nodes, through which this node joins the network. */
 export function BootstrapNodes({ controls, state, onClose }: NodeSheetProps): JSX.Element {
@@ -45,9 +45,9 @@ export function BootstrapNodes({ controls, state, onClose }: NodeSheetProps): JS
       {adding && <AddNode controls={controls} onClose={() => setAdding(false)} />}
       {removing && (
         <Confirm
-          title={t('remove.title', { name: nameOf(removing) })}
+          title={chatText('remove.title', { name: nameOf(removing) })}
           text={t('bootstrap.remove.text')}
-          action={t('remove.action')}
+          action={chatText('member.remove')}
           danger
           onConfirm={() => remove(removing)}
           describeError={describeRefusal}
@@ -71,7 +71,7 @@ function BootstrapRow({ node, name, onRemove }: { node: Bootstrap; name: string;
     <Row picture={<NodeFlag peer={id} />} label={<bdi class="name">{name}</bdi>} detail={detail}>
       {by === 'operator' && (
         <Button compact onClick={onRemove}>
-          {t('remove.action')}
+          {chatText('member.remove')}
         </Button>
       )}
     </Row>

@@ -8,7 +8,7 @@ import { copyText } from '../shared/clipboard';
 import { lazy } from '../shared/lazy';
 import { BoardCard, CopyRow, HelpLink } from './board';
 import { hostOf } from './node-name';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 const QrCode = lazy(async () => (await import('../components/qr-code')).QrCode);
 
@@ -40,7 +40,7 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
               {t('join.copy')}
             </Button>
             <Button compact icon="qr" onClick={() => setSheet('qr')}>
-              {t('join.qr')}
+              {chatText('invite.showQr')}
             </Button>
             {addresses.length > 1 && (
               <Button compact onClick={() => setSheet('all')}>
@@ -55,7 +55,7 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
       </BoardCard>
       {sheet === 'qr' && (
         <Sheet title={t('join.qr.title')} onClose={close}>
-          <QrCode text={best} label={t('join.qr')} />
+          <QrCode text={best} label={chatText('invite.showQr')} />
         </Sheet>
       )}
       {sheet === 'all' && (

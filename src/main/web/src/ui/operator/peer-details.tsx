@@ -16,7 +16,7 @@ import { milliseconds, moment } from './figures';
 import { NodeFlag, nodeNames } from './node-name';
 import { clockError, explain, type Status, statusOf } from './peer-state';
 import { describeRefusal } from './refusal';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 export function StatusLabel({ status: { icon, tone, label } }: { status: Omit<Status, 'kind'> }): JSX.Element {
   return (
@@ -68,7 +68,7 @@ export function PeerDetails({ controls, state, peer, onClose }: NodeSheetProps &
         <Confirm
           title={t('block.title', { name })}
           text={t('block.text')}
-          action={t('block.action')}
+          action={chatText('details.block.action')}
           danger
           onConfirm={block}
           describeError={describeRefusal}

@@ -2,6 +2,9 @@ import english from 'texts:english-operator';
 import type en from '../../texts/en.json';
 import { translate } from '../shared/texts';
 
+/** Looks up a text that the admin's page shares with the chats. */
+export { t as chatText } from '../shared/texts';
+
 type WithoutPrefix<K> = K extends `operator.${infer Rest}` ? Rest : never;
 
 export type Key = WithoutPrefix<keyof typeof en>;
