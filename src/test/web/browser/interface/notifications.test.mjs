@@ -79,7 +79,7 @@ test('somebody who has stayed in Safari is not asked again, and finds the steps 
     assert.equal(await page.locator('dialog').count(), 0);
 
     await page.getByRole('button', { name: /^Notifications/ }).tap();
-    await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).getByText('to sign in').waitFor();
+    await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).getByText('to log in').waitFor();
   }));
 
 test('the switch for notifications follows the browser’s answer', () =>

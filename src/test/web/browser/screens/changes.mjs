@@ -46,7 +46,7 @@ export default [
   ['emoji', '', picker],
   ['emoji search', '', steps(picker, search('hand'), press('Skin tone'))],
   ['editing', '', inClub('if somebody helps', 'Edit')],
-  ['delete', '', steps(inClub('blue jacket', 'Delete…'), see('Apps remove it'))],
+  ['delete', '', steps(inClub('blue jacket', 'Delete…'), see('It disappears from the chat'))],
   ['forward', '', steps(inClub('blue jacket', 'Forward'), check('Ada'), check('Harbour crew'))],
   ['timer', '', steps(details('Ada'), press('Disappearing messages'), dialog)],
   ['timer of a member', '', steps(details('Node news'), press('Disappearing messages'), dialog)],
