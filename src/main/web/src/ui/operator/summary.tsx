@@ -10,6 +10,7 @@ import { type Tone, ToneIcon } from './tone';
 /** The state of the node in one sentence, and its figures. */
 export function Summary({ state, silentSince }: { state: NodeState; silentSince?: Time }): JSX.Element {
   const [tone, title] = silentSince ? (['alarm', t('summary.silent')] as const) : headline(state);
+  const commit = state.commit_ms;
   return (
     <div class="card node-summary">
       <Verdict tone={tone} title={title}>
@@ -17,6 +18,9 @@ export function Summary({ state, silentSince }: { state: NodeState; silentSince?
       </Verdict>
       <dl class="node-figures">
         <NodeFigures state={state} />
+        <Figure name={t('figure.write')} value={commit && milliseconds(commit.median)}>
+          {commit ? t('figure.write.slow', { time: milliseconds(commit.p99) }) : t('figure.write.none')}
+        </Figure>
       </dl>
     </div>
   );
@@ -64,15 +68,12 @@ export function syncSummary({ peers, peer_count: count }: NodeState): string {
   return same === count ? t('sync.all', { count }) : t('sync.some', { count, same });
 }
 
-export function NodeFigures({ state: { messages, commit_ms: commit, disk } }: { state: NodeState }): JSX.Element {
+export function NodeFigures({ state: { messages, disk } }: { state: NodeState }): JSX.Element {
   const fullIn = disk.full_in_ms;
   return (
     <>
       <Figure name={t('figure.messages')} value={messages.total?.toLocaleString(locale.value)}>
         {messages.per_minute !== null && t('figure.messages.rate', { rate: messages.per_minute })}
-      </Figure>
-      <Figure name={t('figure.write')} value={commit && milliseconds(commit.median)}>
-        {commit ? t('figure.write.slow', { time: milliseconds(commit.p99) }) : t('figure.write.none')}
       </Figure>
       <Figure name={t('figure.storage')} value={disk.used === null ? null : bytes(disk.used)}>
         {disk.free !== null && t('figure.storage.free', { size: bytes(disk.free) })}
