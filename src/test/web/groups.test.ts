@@ -16,6 +16,7 @@ import {
   openGroup,
   person,
   restored,
+  rowOf,
   say,
   texts,
   signingKeyOf,
@@ -233,6 +234,18 @@ test('a channel is encrypted, written by its admins, and its readers react', asy
   await until(() => atAda.messages.value.at(-1)!.reactions, 'the reaction');
   await atBen.send({ text: 'no' });
   await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'failed', 'that Ben cannot write');
+});
+
+test('the first post of a new channel is unread for readers who have not opened it', async () => {
+  const [ada, ...readers] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('channel', 'Node news', readers.map(addressOf));
+
+  await say(await openGroup(ada, id), 'Welcome');
+
+  for (const reader of readers) {
+    await until(() => rowOf(reader, id)?.last?.content.type === 'text', 'the post in the list');
+    await until(() => rowOf(reader, id)?.unread === 1, 'the unread count');
+  }
 });
 
 test('nobody is added to a full group', async () => {
