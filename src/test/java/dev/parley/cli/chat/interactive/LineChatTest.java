@@ -169,6 +169,34 @@ class LineChatTest {
   }
 
   @Test
+  void about_shows_the_description_and_the_pinned_messages() {
+    keyboard.println("/group create Rowing");
+    keyboard.println("/about");
+    sees("This group has no description and no pinned message.");
+    keyboard.println("/group pin");
+    sees("!! there is no message to pin");
+
+    keyboard.println("door: 1234");
+    keyboard.println("/group pin");
+    keyboard.println("at six");
+    keyboard.println("/group pin");
+    keyboard.println("/group description Tuesdays \u001b[2J");
+    keyboard.println("/about");
+    sees("-- About: Tuesdays \\u{1b}[2J");
+    sees("[pinned] You> at six");
+    sees("[pinned] You> door: 1234");
+
+    keyboard.println("/group unpin");
+    keyboard.println("/group description Fridays");
+    keyboard.println("/about");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(screen.toString().lines())
+                    .containsSequence("-- About: Fridays", "[pinned] You> door: 1234"));
+  }
+
+  @Test
   void replies_are_sent_and_shown_with_their_quote() {
     Recipient to = new Recipient.Peer(alice.address());
     keyboard.println("/to " + bob.address());
