@@ -48,6 +48,9 @@ public abstract class InteractiveModel implements ChatModel.Listener {
 
   private final Map<String, Boolean> told = new BoundedMap<>(MAX_TOLD);
 
+  /** The host and port of the node that the user has named first. */
+  private final String node;
+
   /** Whether the node has refused the user only for lack of an admin's approval. */
   private boolean isWaiting;
 
@@ -58,6 +61,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
   protected InteractiveModel(ChatClient client, Executor thread, boolean marksRead) {
     this.core = new ChatModel(client, thread, this, marksRead);
     this.self = client.address();
+    this.node = client.encrypted().plain().urls().get(0).getAuthority();
     this.chats = core.chats();
     this.names = core.names();
     this.colleagues = new Colleagues(this, client.encrypted().plain());
@@ -157,7 +161,7 @@ public abstract class InteractiveModel implements ChatModel.Listener {
     return switch (core.connection()) {
       case CONNECTING -> "Connecting…";
       case LIVE -> core.nodes() == 1 ? "Connected." : "Connected, " + core.nodes() + " nodes.";
-      case OFFLINE -> "Offline. You can read and write; it is sent later.";
+      case OFFLINE -> "Offline. You can read and write; it is sent when " + node + " is back.";
       case NOT_INVITED -> isWaiting ? Notices.WAITING : Notices.NOT_INVITED;
     };
   }

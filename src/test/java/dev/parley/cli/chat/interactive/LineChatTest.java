@@ -316,7 +316,7 @@ class LineChatTest {
     keyboard.println("/to " + bob.address());
     sees("Writing to");
     node.close();
-    sees("Offline.");
+    sees("Offline. You can read and write; it is sent when 127.0.0.1:");
     keyboard.println("are you there?");
     keyboard.println("/help");
     sees("/quit");
