@@ -126,10 +126,37 @@ test('a video goes as it is rather than without its sound, and if the encoder fa
     await withVideo(async (page, choose) => {
       await page.evaluate(fault);
       await choose();
+      await page.getByText('may reveal where').waitFor();
       assert.equal((await send(page)).size, video.buffer.length);
     });
   }
 });
+
+test('a video whose conversion fails after it was sent comes back with the warning, and closing the page asks first', () =>
+  withVideo(async (page, choose) => {
+    const asksBeforeClosing = () =>
+      page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+    await page.evaluate(() => {
+      const held = new Promise(resolve => (window.goOn = resolve));
+      VideoEncoder.isConfigSupported = () => held.then(() => ({ supported: false }));
+    });
+    await choose();
+    await page.getByRole('progressbar', { name: 'Making it smaller' }).waitFor();
+    await write(page, 'At home');
+    await chat('Rowing club')(page);
+    await page.locator('.attached').waitFor({ state: 'detached' });
+    assert.equal(await asksBeforeClosing(), true);
+
+    await page.evaluate(() => window.goOn());
+
+    await page.getByText('The video wasn’t sent yet').first().waitFor();
+    await chat('Ada')(page);
+    await page.getByText(/couldn’t be made smaller here. Original videos may reveal/).waitFor();
+    await page.waitForFunction(() => document.querySelector('#composer').value === 'At home');
+    assert.deepEqual(await sends(page), []);
+    assert.equal((await send(page)).size, video.buffer.length);
+    assert.equal(await asksBeforeClosing(), false);
+  }));
 
 test('a chosen photo has a placeholder until it is prepared', () =>
   visit('', {}, async page => {

@@ -98,14 +98,11 @@ function Form({ chat, onSend }: Props): JSX.Element {
     files.putBack(unsent.files);
   });
   const failure = editing.problem ?? problem ?? files.problem;
-  /** Later texts do not wait for a video. If that is removed or refused, the rest of its message comes back. */
+  /** Later texts do not wait for a video. */
   const sendWithFiles = async (): Promise<void> => {
-    const taken = files.take();
-    if (!taken.isSlow) return add(written, answered?.id, taken.files);
-    const ready = await taken.files;
-    if (ready.length === taken.count) return add(written, answered?.id, taken.files);
-    returnCaption(chat.id, written);
-    files.putBack(ready);
+    const taken = files.take(() => returnCaption(chat.id, written));
+    if (taken.isSlow) await taken.files;
+    add(written, answered?.id, taken.files);
   };
   const send = (): void => {
     if (!canSend) return;

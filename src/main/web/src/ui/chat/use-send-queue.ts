@@ -12,8 +12,8 @@ interface Unsent {
 interface SendQueue {
   /** Set after a failure, until the next message. */
   readonly problem: Problem | null;
-  /** Sends the text and the files as one message. */
-  add(written: Written, replyTo: MessageId | undefined, files: Promise<readonly NewFile[]>): void;
+  /** Sends the text and the files as one message; nothing if `files` resolves to undefined. */
+  add(written: Written, replyTo: MessageId | undefined, files: Promise<readonly NewFile[] | undefined>): void;
 }
 
 /**
@@ -38,7 +38,8 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
   const add: SendQueue['add'] = (written, replyTo, files) => {
     if (queue.texts.length + queue.files.length === 0) setProblem(null);
     const turn = queue.last.then(async () => {
-      await send(written, replyTo, await files);
+      const ready = await files;
+      if (ready) await send(written, replyTo, ready);
       const failed = queue.texts.length + queue.files.length > 0;
       if (failed && queue.last === turn) giveBack({ texts: queue.texts.splice(0), files: queue.files.splice(0) });
     });

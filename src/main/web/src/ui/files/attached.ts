@@ -2,6 +2,10 @@ import { signal } from '@preact/signals';
 import { kindOf } from '../../file-format';
 import { type NewFile, Refusal } from '../../model';
 
+/** Also a video that this browser could not measure. */
+const isAnyVideo = (file: NewFile): boolean =>
+  kindOf(file) === 'video' || (kindOf(file) === 'document' && file.blob.type.startsWith('video/'));
+
 /** A file in the composer, from the moment at which it was chosen. */
 export class Attached {
   /** Undefined until it has been read. A video is as it was chosen. */
@@ -28,6 +32,12 @@ export class Attached {
   /** What is sent. It is reactive. */
   get result(): NewFile | undefined {
     return this.smaller.value ?? this.file.value;
+  }
+
+  /** Whether it would be sent with the camera's metadata, of which the composer warns. It is reactive. */
+  get isOriginalVideo(): boolean {
+    const file = this.file.value;
+    return !!file && isAnyVideo(file) && this.progress.value === undefined && !this.smaller.value;
   }
 
   /** Whether it may take minutes until it is ready. */

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import { kindOf } from '../../file-format';
-import type { NewFile } from '../../model';
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
@@ -18,13 +17,6 @@ interface Props {
   onRemove: (one: Attached) => void;
 }
 
-/** Also a video that this browser could not measure. */
-const isVideo = (file: NewFile): boolean =>
-  kindOf(file) === 'video' || (kindOf(file) === 'document' && file.blob.type.startsWith('video/'));
-
-const isUnchangedVideo = ({ file, progress, smaller }: Attached): boolean =>
-  !!file.value && isVideo(file.value) && progress.value === undefined && !smaller.value;
-
 /** For a button that goes away when it is pressed. */
 const vanishing = (action: () => void) => ({
   // A tap must not move the focus: a phone would open or close its keyboard.
@@ -41,7 +33,7 @@ export function Attachments({ attached, waiting, onRemove }: Props): JSX.Element
   const notes = [
     waiting.some(({ progress }) => progress.value !== undefined) && t('media.waiting'),
     all.some(({ smaller }) => smaller.value === null) && t('media.notSmaller'),
-    all.some(isUnchangedVideo) && t('media.place'),
+    all.some(one => one.isOriginalVideo) && t('media.place'),
   ].filter(Boolean);
   return (
     <>

@@ -1,17 +1,17 @@
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { MAX_FILES } from '../../file-format';
 import { type ChatId, type NewFile, type Problem, Refusal } from '../../model';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
+import { t } from '../shared/texts';
 import { Attached } from './attached';
 
 /** The files of a message that the user has sent. */
 interface Taken {
-  /** Resolves when they are prepared, to those that were neither refused nor removed. */
-  readonly files: Promise<readonly NewFile[]>;
-  readonly count: number;
+  /** Resolves when they are prepared, to those that were neither refused nor removed; to undefined if they came back. */
+  readonly files: Promise<readonly NewFile[] | undefined>;
   /** Whether a video among them may take minutes. */
   readonly isSlow: boolean;
 }
@@ -24,13 +24,34 @@ interface Files {
   readonly problem: Problem | null;
   add(chosen: Iterable<File> | null | undefined): void;
   remove(one: Attached): void;
-  /** Removes and returns as many files as one message can have. */
-  take(): Taken;
+  /**
+   * Removes and returns as many files as one message can have. They come back to the composer if a video among them is
+   * removed or refused, or would go as the original although the user has not seen the warning.
+   */
+  take(onReturn: () => void): Taken;
   putBack(files: readonly NewFile[]): void;
 }
 
+interface InChat {
+  readonly chat: ChatId;
+  readonly one: Attached;
+}
+
 /** They outlive the composer, since the user may leave the chat meanwhile. */
-const waiting = signal<readonly { readonly chat: ChatId; readonly one: Attached }[]>([]);
+const waiting = signal<readonly InChat[]>([]);
+/** Those that have come back, until the composer of their chat takes them. */
+const returned = signal<readonly InChat[]>([]);
+
+const inChat = (all: readonly InChat[], chat: ChatId): Attached[] =>
+  all.flatMap(other => (other.chat === chat ? other.one : []));
+
+// They are only in memory, so the browser asks before it closes the page.
+effect(() => {
+  if (waiting.value.length + returned.value.length === 0) return undefined;
+  const ask = (event: Event): void => event.preventDefault();
+  addEventListener('beforeunload', ask);
+  return () => removeEventListener('beforeunload', ask);
+});
 
 /** Returns whether it was waiting. */
 function stopWaiting(one: Attached): boolean {
@@ -71,6 +92,12 @@ export function useFiles(chat: ChatId): Files {
     },
     [],
   );
+  useEffect(() => {
+    const own = inChat(returned.peek(), chat);
+    if (own.length === 0) return;
+    returned.value = returned.peek().filter(other => other.chat !== chat);
+    set([...own, ...now.attached]);
+  }, [returned.value]);
 
   /** Files are read one after the other, since a photo takes much memory. */
   const attach = (file: File): Attached => {
@@ -83,7 +110,7 @@ export function useFiles(chat: ChatId): Files {
   };
   return {
     attached,
-    waiting: waiting.value.flatMap(other => (other.chat === chat ? other.one : [])),
+    waiting: inChat(waiting.value, chat),
     problem,
     add: chosen => {
       const news = [...(chosen ?? [])];
@@ -95,16 +122,24 @@ export function useFiles(chat: ChatId): Files {
         void now.lastRead.then(() => fail(new Refusal({ code: 'too_many_files', limit: MAX_FILES })));
     },
     remove,
-    take: () => {
+    take: onReturn => {
       // Before the wait, so that the user still sees what is refused during it.
       setProblem(null);
       const taken = now.attached.slice(0, MAX_FILES);
       set(now.attached.slice(MAX_FILES));
       waiting.value = [...waiting.peek(), ...taken.map(one => ({ chat, one }))];
-      const files = Promise.all(taken.map(one => one.ready)).then(() =>
-        taken.filter(stopWaiting).map(one => one.result!),
-      );
-      return { files, count: taken.length, isSlow: taken.some(one => one.isSlow) };
+      const isSlow = taken.some(one => one.isSlow);
+      const warned = taken.filter(one => one.isOriginalVideo);
+      const files = Promise.all(taken.map(one => one.ready)).then(() => {
+        const left = taken.filter(stopWaiting);
+        const needsWarning = left.some(one => one.isOriginalVideo && !warned.includes(one));
+        if (!needsWarning && (!isSlow || left.length === taken.length)) return left.map(one => one.result!);
+        if (needsWarning) showToast(t('media.returned'));
+        returned.value = [...returned.peek(), ...left.map(one => ({ chat, one }))];
+        onReturn();
+        return undefined;
+      });
+      return { files, isSlow };
     },
     putBack: files => set([...files.map(file => Attached.of(file)), ...now.attached]),
   };
