@@ -21,12 +21,20 @@ test('web addresses, mail addresses and phone numbers are links, without the pun
     ['0171/2345678', 'tel:01712345678'],
     ['(030) 123 4567', 'tel:0301234567'],
     ['06 12 34 56 78', 'tel:0612345678'],
+    ['06.12.34.56.78', 'tel:0612345678'],
+    ['0171 / 2345678', 'tel:01712345678'],
     ['415-555-2671', 'tel:4155552671'],
   ];
   for (const link of links)
     for (const text of [link[0]!, `Ask (${link[0]}).`, `At 7: ${link[0]}, or not`])
       assert.deepEqual(linksIn(text), [link], text);
 });
+
+test('numbers between slashes are a link each', () =>
+  assert.deepEqual(
+    linksIn('+33 6 12 34 56 78 / 0612345678 / 0171-2345678').map(([, href]) => href),
+    ['tel:+33612345678', 'tel:0612345678', 'tel:01712345678'],
+  ));
 
 test('dates, times, codes, prices and account numbers are no phone numbers', () => {
   const texts = [

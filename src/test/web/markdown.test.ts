@@ -8,6 +8,12 @@ const STEPS_PER_CHARACTER = 30;
 const STYLES = ['bold', 'italic', 'strike', 'code'];
 const { examples, as_typed, disguised_links, slow } = vectors('markdown');
 
+test('a preview keeps the tildes of what is struck out', () =>
+  assert.equal(
+    Markdown.plain({ text: '*Moved!* ~Friday~ _Saturday_', markdown: true }, String),
+    'Moved! ~Friday~ Saturday',
+  ));
+
 test('texts are parsed as the examples say', () => {
   for (const { name, text, blocks, plain, mentions: ranges = [] } of examples) {
     const mentions = ranges.map(([start, end]: number[]) => ({ start, end }));

@@ -46,7 +46,7 @@ test('a club votes on a day, and puts the event into its calendars', async () =>
   await ken.getByRole('checkbox', { name: 'Maybe' }).click();
   await counted(ada, /^1 vote for .Maybe/);
   const [download] = await Promise.all([ken.waitForEvent('download'), press(ken, 'Add to calendar')]);
-  assert.equal(download.suggestedFilename(), 'event.ics');
+  assert.equal(download.suggestedFilename(), 'Outing, at the boathouse.ics');
   assert.match(await readFile(await download.path(), 'utf8'), /^DTSTART:20310413T073000Z\r$/m);
 
   await ken.reload();

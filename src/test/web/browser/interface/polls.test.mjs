@@ -50,7 +50,7 @@ test('the forms send a poll without its empty options, and an event in the local
     await page.getByLabel('What and where').fill('Regatta');
     await page.getByLabel('Starts').fill('2031-04-12T09:30');
     await page.getByLabel('Ends').fill('2031-04-12T09:00');
-    await page.getByText('Choose an end within').waitFor();
+    await page.getByText('The end must be after').waitFor();
     await page.getByLabel('Ends').fill('2031-04-12T14:00');
     await press('Send event')(page);
     await page.getByRole('group', { name: 'Regatta' }).waitFor();

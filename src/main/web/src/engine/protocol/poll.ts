@@ -18,6 +18,9 @@ const numberOf = (option: number): string => `${option + 1}. `;
 export const pollText = ({ question, options }: Poll): string =>
   [question, ...options.map((option, index) => numberOf(index) + option)].join('\n');
 
+/** A poll in one line, for previews and quotes. */
+export const pollLine = ({ question, event }: Poll): string => `${event ? '📅' : '📊'} ${question}`;
+
 const encodeEvent = ({ start, minutes }: PollEvent): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
 
 /** The hash of all that a poll says. A vote counts only with this. */

@@ -16,6 +16,7 @@ import type {
   SearchFilter,
   Time,
 } from '../../model';
+import { pollLine } from '../protocol/poll';
 import { utf8 } from '../base/bytes';
 import { Cache } from '../base/cache';
 import { tolerate } from '../base/errors';
@@ -382,7 +383,7 @@ export class ChatView implements Chat {
     const { content } = this.parts.contents.view(this.id, message);
     if (content?.type !== TEXT || !this.isVisible(message)) return { id, text: '', unavailable: true };
     const files = content.files?.map(attachmentOf);
-    const text = this.parts.contents.withNames(content);
+    const text = content.poll ? pollLine(content.poll) : this.parts.contents.withNames(content);
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text, ...(files && { files }) };
   }
 

@@ -11,13 +11,12 @@ import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
-import { tidy } from '../text/folding';
-import { LinkifiedText } from '../text/linkified-text';
+import { format, formattedText } from '../text/formatted-text';
 
 function Words({ text }: { text: string }): JSX.Element {
   return (
     <p class="description text" dir="auto">
-      <LinkifiedText text={tidy(text)} marked={[]} />
+      {formattedText(format({ text, markdown: true }), Infinity, [])}
     </p>
   );
 }

@@ -15,12 +15,16 @@ export function pinMessageAction(context: { parley: Parley; chat: Chat }, messag
   if (message.content.type !== 'text' || !isSent || !isAdmin) return undefined;
   const pins = chat.pins.value;
   const isPinned = pins.some(({ id }) => id === message.id);
+  const explain = (): void => {
+    if (pins.length === MAX_PINS) showToast(t('pin.replaced', { limit: MAX_PINS }));
+    else if (!chat.conversation.peek().history) showToast(t('pin.notForNewcomers'));
+  };
   return {
     icon: 'pin',
     label: t(isPinned ? 'chat.unpin' : 'chat.pin'),
     select: () =>
       void chat.pin(message.id, !isPinned).then(
-        () => !isPinned && pins.length === MAX_PINS && showToast(t('pin.replaced', { limit: MAX_PINS })),
+        () => isPinned || explain(),
         error => showToast(describeProblem(problemOf(error))),
       ),
   };

@@ -16,6 +16,9 @@ import { locale, t } from '../shared/texts';
 import { eventAnswers } from './answers';
 import { Voters } from './voters';
 
+/** So many characters of an event's title name its file. The browser replaces those that are not allowed. */
+const NAME_LENGTH = 60;
+
 interface Props {
   context: MessageContext;
   message: Message;
@@ -57,7 +60,7 @@ export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.
     present(close => <Voters chat={chat} message={message} question={question} labels={labels} onClose={close} />);
   const saveEvent = (): void =>
     void chat.calendarFile(message.id).then(
-      file => file && download(file, 'event.ics'),
+      file => file && download(file, `${question.slice(0, NAME_LENGTH)}.ics`),
       error => showToast(describeProblem(problemOf(error))),
     );
 

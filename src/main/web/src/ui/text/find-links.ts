@@ -21,10 +21,14 @@ const WEB_REST = /[^\s<>"'\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/u.sourc
 const MAIL = /\w[\w.+'-]{0,63}@(?:[a-z\d-]{1,63}\.){1,8}[a-z]{2,24}(?![\p{L}\p{N}@-]|[.:][\p{L}\p{N}])/u.source;
 /** It is matched only to skip it, since its end can look like a phone number. */
 const IBAN = /\b[a-z]{2}\d\d(?: [a-z\d]{4}){2,7}(?: \d{1,3})?/u.source;
+/** As it is written in France. */
+const DOTTED = /0[1-9](?:\.\d\d){4}/u.source;
+/** A slash with spaces after a whole number begins the next one. */
+const LIST_SLASH = /(?<=(?:\d[ -]?){9}) \/ /u.source;
 /** All digits in a row, so that no part of a longer number is taken for a phone number. */
-const DIGITS = /\+?(?:\d|\(\+?\d{1,5}\))(?:(?: ?[/\u2011-] ?|[ \u00a0\u202f])?(?:\d|\(\d{1,5}\)))*/u.source;
+const DIGITS = String.raw`\+?(?:\d|\(\+?\d{1,5}\))(?:(?!${LIST_SLASH})(?: ?[/\u2011-] ?|[ \u00a0\u202f])?(?:\d|\(\d{1,5}\)))*`;
 const CANDIDATE = new RegExp(
-  `(?<web>(?:https?://|${AT_START}www\\.)${WEB_REST})|${MAIL_START}(?<mail>${MAIL})|${IBAN}|(?<digits>${DIGITS})`,
+  `(?<web>(?:https?://|${AT_START}www\\.)${WEB_REST})|${MAIL_START}(?<mail>${MAIL})|${IBAN}|(?<digits>${DOTTED}|${DIGITS})`,
   'giu',
 );
 

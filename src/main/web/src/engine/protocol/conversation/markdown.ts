@@ -4,7 +4,7 @@
  * The result is flat: a list of blocks, each a list of runs. It has no links: a client finds URLs in the text of a run,
  * so a link always shows its target.
  */
-import { type Block, MarkdownParser, type Range } from './markdown-parser';
+import { type Block, MarkdownParser, type Range, STRIKE } from './markdown-parser';
 
 export { type Block, BOLD, CODE, ITALIC, type Range, type Run, STRIKE } from './markdown-parser';
 
@@ -40,13 +40,16 @@ export const isUsedIn = (text: string): boolean =>
 export const endsInCodeBlock = (text: string): boolean => new MarkdownParser(text, []).endsInCodeBlock();
 
 /**
- * The text without markers, for previews, quotes, notifications and search. Mentions are replaced by what `label`
- * returns, or stay as typed.
+ * The text without markers, for previews, quotes, notifications and search. With `label` it is for people to read: that
+ * replaces the mentions, and what is struck out keeps its tildes, since the text would mean something else.
  */
 export function plain<M extends Range>(marked: MarkedText<M>, label?: (mention: M) => string): string {
   if (!marked.markdown && !(label && marked.mentions?.length)) return marked.text;
   const lines = blocksOf(marked).map(block => {
-    const texts = block.runs.map(({ text, mention }) => (mention && label ? label(mention) : text));
+    const texts = block.runs.map(({ text, mention, styles }) => {
+      const words = mention && label ? label(mention) : text;
+      return label && styles & STRIKE ? `~${words}~` : words;
+    });
     return (block.kind === 'item' ? `${block.label} ` : '') + texts.join('');
   });
   return lines.join('\n');

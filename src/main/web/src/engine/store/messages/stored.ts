@@ -17,6 +17,7 @@ import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/co
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
+import { pollLine } from '../../protocol/poll';
 import { compareHlc } from '../../protocol/records';
 import type { Change, Message, Preview } from '../documents';
 
@@ -135,7 +136,9 @@ export function previewOf(message: Message, view: MessageView): Preview {
   const { id, local, author, hlc, type, closed, encrypted, shared } = message;
   const { state, content, admin, disappearsAt } = view;
   const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
-  const { text, mentioned } = lineOf({ ...words, text: words.text ?? (type === TEXT ? '' : message.text) });
+  const poll = content?.type === TEXT && content.poll;
+  const whole = poll ? pollLine(poll) : (words.text ?? (type === TEXT ? '' : message.text));
+  const { text, mentioned } = lineOf({ ...words, text: whole });
   return {
     id,
     ...(local && { local }),
