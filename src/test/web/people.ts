@@ -79,8 +79,10 @@ export async function openGroup(one: Parley, id: ChatId): Promise<Chat> {
 /** Sends messages, and waits until the node has them. */
 export async function say(chat: Chat, ...lines: string[]): Promise<void> {
   for (const text of lines) await chat.send({ text });
+  // A chat that is still loading has no messages yet, but its row in the list knows the outbox.
+  const shown = () => [...chat.messages.value, chat.conversation.value.last];
   await until(
-    () => chat.messages.value.every(({ delivery }) => delivery?.state !== 'waiting' && delivery?.state !== 'sending'),
+    () => shown().every(one => one?.delivery?.state !== 'waiting' && one?.delivery?.state !== 'sending'),
     'that all is sent',
   );
 }
