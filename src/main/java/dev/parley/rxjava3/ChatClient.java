@@ -309,6 +309,16 @@ public final class ChatClient {
     return completable(() -> delegate.setName(name));
   }
 
+  /** Marks the user as a bot: people see that, and other bots do not hear it. */
+  public Completable markAsBot() {
+    return completable(() -> delegate.markAsBot());
+  }
+
+  /** Those of the users who are marked as bots. */
+  public Single<Set<Address>> bots(Collection<Address> users) {
+    return single(() -> delegate.bots(users));
+  }
+
   /** Sets the user's public picture; an empty array removes it. */
   public Completable setPicture(byte[] file) {
     return completable(() -> delegate.setPicture(file));

@@ -366,9 +366,10 @@ public final class ChatClient {
   }
 
   /**
-   * The texts and files that others write to the user from now on, in all chats. An undecrypted
-   * message comes when its key does. One that cannot be processed is left out. The log warns of
-   * that, and of each outage. Use {@link #events} to see these too, or to resume after a restart.
+   * The texts and files that others write to the user from now on, in all chats, but not those of
+   * {@linkplain #bots bots}. An undecrypted message comes when its key does. One that cannot be
+   * processed is left out. The log warns of that, and of each outage. Use {@link #events} to see
+   * these too, or to resume after a restart.
    *
    * <p>The stream fails with a {@link MissingKeysException} if the user's keys were made or
    * replaced on another device, since it could decrypt nothing. It also fails if the storage is
@@ -440,7 +441,8 @@ public final class ChatClient {
         message ->
             message.own()
                 || message.deletedBy() != null
-                || !(message.content() instanceof Content.Text));
+                || !(message.content() instanceof Content.Text)
+                || !await(bots(List.of(message.author()))).isEmpty());
     return messages;
   }
 
@@ -481,6 +483,12 @@ public final class ChatClient {
    */
   public Future<Optional<ChatMessage>> message(Recipient chat, Hash id) {
     return procedures.call(() -> reader.find(chat, id));
+  }
+
+  /** A message or a change as this device has it, also one that is hidden. It asks no node. */
+  @Internal
+  public Future<Optional<ChatMessage>> knownRecord(Recipient chat, Hash id) {
+    return procedures.call(() -> reader.view().find(chat, id));
   }
 
   /**
@@ -624,6 +632,19 @@ public final class ChatClient {
    */
   public Future<Void> setName(String name) {
     return client.setName(name);
+  }
+
+  /**
+   * Marks the user as a bot, for good. People see the mark beside its name, and the {@link
+   * #incoming} of other bots leaves out its messages. A program can call it at each start.
+   */
+  public Future<Void> markAsBot() {
+    return client.markAsBot();
+  }
+
+  /** Those of the users who are marked as bots. A program that does not say so is not found. */
+  public Future<Set<Address>> bots(Collection<Address> users) {
+    return client.bots(users);
   }
 
   /**

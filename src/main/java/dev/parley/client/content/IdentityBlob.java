@@ -25,6 +25,7 @@ public record IdentityBlob(List<Item> items) {
 
   static final int NAME = 1;
   private static final int PICTURE = 2;
+  private static final int BOT = 3;
   private static final int KEY = 128;
 
   private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
@@ -41,7 +42,8 @@ public record IdentityBlob(List<Item> items) {
   /**
    * A typed value in an identity.
    *
-   * @param type below 128 for applications, 1 is the name, 2 the picture; 128 is the public key
+   * @param type below 128 for applications, 1 is the name, 2 the picture, 3 marks a bot; 128 is the
+   *     public key
    */
   public record Item(int type, Bytes value) {
 
@@ -162,9 +164,18 @@ public record IdentityBlob(List<Item> items) {
     return blob;
   }
 
-  /** Only a valid name. */
+  /** Only a valid name, and the mark of a bot. */
   public IdentityBlob brief() {
-    return EMPTY.withName(name().orElse(""));
+    return (isBot() ? EMPTY.asBot() : EMPTY).withName(name().orElse(""));
+  }
+
+  /** Whether the user says that it is a program. */
+  public boolean isBot() {
+    return item(BOT).isPresent();
+  }
+
+  public IdentityBlob asBot() {
+    return withItem(BOT, Bytes.of(new byte[] {1}));
   }
 
   /** The user's picture; empty if there is none, or if it is no {@link ProfilePicture}. */

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -135,11 +136,25 @@ final class Contacts {
     return store.child("readers " + chat);
   }
 
+  /** The names of the users who have one; see {@link #profiles}. */
+  Map<Address, String> names(Collection<Address> users) {
+    Map<Address, String> names = new TreeMap<>();
+    profiles(users).forEach((user, it) -> it.name().ifPresent(name -> names.put(user, name)));
+    return names;
+  }
+
+  /** Those of the users who are marked as bots; see {@link #profiles}. */
+  Set<Address> bots(Collection<Address> users) {
+    Map<Address, IdentityBlob> profiles = profiles(users);
+    profiles.values().removeIf(profile -> !profile.isBot());
+    return profiles.keySet();
+  }
+
   /**
-   * The names of the users who have one. Each call makes at most one request, for the names that
+   * What the users say about themselves. Each call makes at most one request, for the profiles that
    * are missing or older than a week; the next call fetches more.
    */
-  Map<Address, String> names(Collection<Address> users) {
+  private Map<Address, IdentityBlob> profiles(Collection<Address> users) {
     DeviceState state = device.state();
     List<Address> old =
         users.stream()
@@ -156,18 +171,16 @@ final class Contacts {
     } catch (RuntimeException e) {
       // The old names serve until the next call.
     }
-    return names(device.state(), users);
+    return profiles(device.state(), users);
   }
 
-  private Map<Address, String> names(DeviceState state, Collection<Address> users) {
-    Map<Address, String> names = new TreeMap<>();
+  private Map<Address, IdentityBlob> profiles(DeviceState state, Collection<Address> users) {
+    Map<Address, IdentityBlob> profiles = new TreeMap<>();
     for (Address user : users) {
       Contact contact = user.equals(client.address()) ? state.own() : state.contact(user);
-      IdentityBlob.parse(contact.blob())
-          .flatMap(IdentityBlob::name)
-          .ifPresent(name -> names.put(user, name));
+      IdentityBlob.parse(contact.blob()).ifPresent(profile -> profiles.put(user, profile));
     }
-    return names;
+    return profiles;
   }
 
   private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {

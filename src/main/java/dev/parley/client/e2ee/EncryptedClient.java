@@ -18,6 +18,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -537,5 +538,20 @@ public final class EncryptedClient {
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return procedures.call(() -> contacts.names(users));
+  }
+
+  /** Says in the user's identity that it is a program. */
+  public Future<Void> markAsBot() {
+    return procedures.run(
+        () -> {
+          if (contacts.bots(List.of(client.address())).isEmpty()) {
+            keys.publishProfile(IdentityBlob::asBot);
+          }
+        });
+  }
+
+  /** Those of the users who are marked as bots. It fetches as {@link #names} does. */
+  public Future<Set<Address>> bots(Collection<Address> users) {
+    return procedures.call(() -> contacts.bots(users));
   }
 }

@@ -107,7 +107,7 @@ class ChatClientTest {
   }
 
   @Test
-  void a_bot_gets_only_the_texts_of_others_and_replies() {
+  void a_bot_gets_only_the_texts_of_other_people_and_replies() {
     List<ChatMessage> seen = new CopyOnWriteArrayList<>();
     bob.chat
         .incoming()
@@ -124,6 +124,8 @@ class ChatClientTest {
             .chat
             .encrypted()
             .send(bob.dialog, new Draft("not a text", 100, Bytes.EMPTY), WriteConcern.COMMITTED));
+    await(carol.chat.markAsBot());
+    carol.says(bob.dialog, "beep");
     Hash last = alice.says(bob.dialog, "bye");
 
     await()
