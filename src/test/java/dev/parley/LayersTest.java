@@ -99,7 +99,7 @@ class LayersTest {
               "node.http",
               "gzip request pool server tls monitor api events push operator network pages"),
           Map.entry("neighbours.demos", "proof bus mail server client"),
-          Map.entry("cli", "shell load key link chat node network direct demos bench"));
+          Map.entry("cli", "shell load key link chat bot node network direct demos bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
   private final JavaClasses classes =

@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.cli.bench.BenchCommand;
+import dev.parley.cli.bot.BotCommand;
 import dev.parley.cli.chat.ChatCommand;
 import dev.parley.cli.demos.DemosCommand;
 import dev.parley.cli.direct.ConnectCommand;
@@ -56,6 +57,7 @@ final class RootCommand extends Command {
     subcommand("network", NetworkCommand::new);
     subcommand("key", KeyCommand::new);
     subcommand("chat", ChatCommand::new);
+    subcommand("bot", BotCommand::new);
     subcommand("listen", ListenCommand::new);
     subcommand("connect", ConnectCommand::new);
     subcommand("web", WebCommand::new);

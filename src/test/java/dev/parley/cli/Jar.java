@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The jar that is shipped, run as its users run it: in a process of its own. */
-final class Jar {
+public final class Jar {
 
   /** What one command left behind. */
   record Result(int code, String out, String err) {}
@@ -31,7 +31,7 @@ final class Jar {
   private Jar() {}
 
   /** A process that is yet to be started. */
-  static ProcessBuilder process(
+  public static ProcessBuilder process(
       Path workingDirectory, Map<String, String> environment, String... args) {
     return process(
         workingDirectory, environment, List.of("-jar", FILE.toAbsolutePath().toString()), args);

@@ -10,10 +10,14 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Passes requests on to a node. It can lose the answers to writes, which the node has done. */
-final class LossyProxy {
+public final class LossyProxy {
+
+  /** These use POST, but only read. */
+  private static final Set<String> QUERIES = Set.of("/identities", "/compare");
 
   private final URI node;
   private final HttpClient client;
@@ -22,22 +26,22 @@ final class LossyProxy {
   private final AtomicReference<Runnable> afterLostAnswer = new AtomicReference<>();
   private volatile boolean losing;
 
-  LossyProxy(Vertx vertx, URI node) {
+  public LossyProxy(Vertx vertx, URI node) {
     this.node = node;
     client = vertx.createHttpClient();
     server = await(vertx.createHttpServer().requestHandler(this::pass).listen(0, "127.0.0.1"));
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
-  void loseAnswers() {
+  public void loseAnswers() {
     losing = true;
   }
 
   /** Loses the next write before it reaches the node, and then runs a task. */
-  void loseNextWrite(Runnable then) {
+  public void loseNextWrite(Runnable then) {
     afterLostWrite.set(then);
   }
 
@@ -77,7 +81,7 @@ final class LossyProxy {
     if (loses(request, afterLostAnswer)) {
       return;
     }
-    if (losing && request.method() != HttpMethod.GET) {
+    if (losing && request.method() != HttpMethod.GET && !QUERIES.contains(request.path())) {
       request.connection().close();
       return;
     }

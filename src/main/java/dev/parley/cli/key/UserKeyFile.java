@@ -1,6 +1,5 @@
 package dev.parley.cli.key;
 
-import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.NativeLibraries;
@@ -36,7 +35,7 @@ public final class UserKeyFile {
 
   private final Command command;
   private final Supplier<Path> file;
-  private final Argument<Path> passphraseFile;
+  private final Supplier<Path> passphraseFile;
   private final Supplier<String> keep;
 
   /** Null until the file is opened. */
@@ -73,7 +72,7 @@ public final class UserKeyFile {
   }
 
   /** A key file that other options of the command name. */
-  public UserKeyFile(Command command, Supplier<Path> file, Argument<Path> passphraseFile) {
+  public UserKeyFile(Command command, Supplier<Path> file, Supplier<Path> passphraseFile) {
     this.command = command;
     this.file = file;
     this.passphraseFile = passphraseFile;

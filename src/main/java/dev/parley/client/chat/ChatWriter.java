@@ -92,6 +92,24 @@ final class ChatWriter {
     this.self = client.plain().address();
   }
 
+  /**
+   * Sends a text that an earlier program may have begun to send.
+   *
+   * @param signed the text of the earlier attempts, if there were any
+   * @return null if the first attempt has arrived
+   */
+  Sent resume(Recipient to, Content.Text signed, Outgoing message, Attempts attempts) {
+    if (attempts.first == null) {
+      return send(to, message, attempts);
+    }
+    Hash first = attempts.first.id(self);
+    if (history.has(to.chat(self), first) || await(client.plain().isStored(first))) {
+      ChatReader.tryToFetch(() -> reader.find(to, first));
+      return null;
+    }
+    return send(to, signed, message, attempts);
+  }
+
   /** Sends a text, after its files. */
   Sent send(Recipient to, Outgoing message, Attempts attempts) {
     Content.Text text = message.content();

@@ -1,7 +1,5 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.Procedures.await;
-
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.Procedures;
@@ -169,7 +167,9 @@ final class Outbox {
         Sent sent =
             letter.text == null
                 ? client.writer().change(letter.chat, letter.content, letter)
-                : deliverText(letter);
+                : client
+                    .writer()
+                    .resume(letter.chat, (Content.Text) letter.content, letter.text, letter);
         ChatReader.tryToFetch(() -> store.remove(letter));
         Hash id = letter.first == null ? null : letter.first.id(model.self);
         return new Outcome(
@@ -184,21 +184,6 @@ final class Outbox {
         throw refusal;
       }
     }
-  }
-
-  private Sent deliverText(OutboxLetter letter) {
-    if (letter.first == null) {
-      return client.writer().send(letter.chat, letter.text, letter);
-    }
-    Hash first = letter.first.id(model.self);
-    boolean hasArrived =
-        client.storage().history().has(letter.chat.chat(model.self), first)
-            || await(client.encrypted().plain().isStored(first));
-    if (hasArrived) {
-      ChatReader.tryToFetch(() -> client.reader().find(letter.chat, first));
-      return null;
-    }
-    return client.writer().send(letter.chat, (Content.Text) letter.content, letter.text, letter);
   }
 
   private void sent(OutboxLetter letter, Outcome outcome) {

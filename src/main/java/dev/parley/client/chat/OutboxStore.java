@@ -70,6 +70,10 @@ final class OutboxStore {
     letter.isStored = true;
   }
 
+  static JsonObject put(JsonObject json, Content content, Repeats.Attempt first) {
+    return put(json, content).put("digest", first.digest().toHex()).put("ts", first.ts());
+  }
+
   private static JsonObject put(JsonObject json, Content content) {
     Draft draft = content.toDraft();
     return json.put("msg_type", draft.type())
@@ -94,7 +98,7 @@ final class OutboxStore {
               letter.first = firstOf(json);
               throw new Taken(false);
             }
-            put(json, content).put("digest", first.digest().toHex()).put("ts", first.ts());
+            put(json, content, first);
           });
     } catch (StorageException e) {
       if (letter.first == null) {
@@ -171,12 +175,12 @@ final class OutboxStore {
     return uploads;
   }
 
-  private static Content contentOf(JsonObject json) {
+  static Content contentOf(JsonObject json) {
     return Content.of(
         new Draft(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json)));
   }
 
-  private static Repeats.Attempt firstOf(JsonObject json) {
+  static Repeats.Attempt firstOf(JsonObject json) {
     return json.containsKey("digest")
         ? new Repeats.Attempt(RecordJson.hash(json, "digest"), json.getLong("ts"))
         : null;
@@ -193,7 +197,7 @@ final class OutboxStore {
         });
   }
 
-  private static JsonObject parse(Bytes stored) {
+  static JsonObject parse(Bytes stored) {
     return stored.isEmpty()
         ? new JsonObject()
         : (JsonObject) JSON.fromString(new String(stored.view(), StandardCharsets.UTF_8));

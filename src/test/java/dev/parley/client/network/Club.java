@@ -11,6 +11,7 @@ import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -18,6 +19,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A private network with one node, and users who chat in it. All have one clock. */
@@ -30,7 +32,12 @@ public final class Club implements AutoCloseable {
   private final ParleyClient connections;
 
   public Club(Path directory) {
-    network = TestNetwork.found(vertx, directory, options -> options.withClock(clock));
+    this(directory, options -> options);
+  }
+
+  public Club(Path directory, UnaryOperator<ParleyOptions> change) {
+    network =
+        TestNetwork.found(vertx, directory, options -> change.apply(options.withClock(clock)));
     connections = ParleyClient.create(vertx, options(network.root()));
   }
 

@@ -1,0 +1,133 @@
+package dev.parley.cli.bot;
+
+import dev.parley.base.Utf8;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerFileUpload;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+
+/**
+ * The body of a request, in memory: the files of a bot never lie on a disk unencrypted. It belongs
+ * to the event loop until it is complete.
+ */
+final class Body {
+
+  /** Of a body without files. */
+  static final int MAX_TEXT_BYTES = 1_000_000;
+
+  static final int MAX_FILE_BYTES = 20_000_000;
+
+  /** Of all bodies that the gateway holds at one time. */
+  static final int MAX_HELD_BYTES = 32_000_000;
+
+  /** A file of a multipart form. */
+  record File(String name, Buffer content) {}
+
+  /** The files by the names of their fields. */
+  final Map<String, File> files = new HashMap<>();
+
+  private final HttpServerRequest request;
+  private final Semaphore room;
+  private final Buffer content = Buffer.buffer();
+  private final Promise<Body> complete = Promise.promise();
+  private int bytes;
+
+  /**
+   * @param room has a permit for each byte that bodies may still take
+   */
+  Body(HttpServerRequest request, Semaphore room) {
+    this.request = request;
+    this.room = room;
+  }
+
+  boolean hasType(String mediaType) {
+    String given = request.getHeader(HttpHeaders.CONTENT_TYPE);
+    return given != null && given.toLowerCase(Locale.ROOT).startsWith(mediaType);
+  }
+
+  boolean isMultipart() {
+    return hasType("multipart/form-data");
+  }
+
+  Future<Body> read() {
+    if (request.isEnded()) {
+      return Future.succeededFuture(this);
+    } else if (request.response().closed()) {
+      return Future.failedFuture(CallRefused.badRequest("the connection is closed"));
+    } else if (isMultipart()) {
+      if (request.method() != HttpMethod.POST) {
+        return Future.failedFuture(CallRefused.badRequest("a form needs POST"));
+      }
+      request.setExpectMultipart(true).uploadHandler(this::readFile);
+    }
+    request
+        .handler(this::add)
+        .exceptionHandler(
+            broken -> refuse(CallRefused.badRequest("the body is malformed or incomplete")))
+        .endHandler(end -> complete.tryComplete(this))
+        .resume();
+    return complete.future();
+  }
+
+  private void readFile(HttpServerFileUpload upload) {
+    File file = new File(upload.filename(), Buffer.buffer());
+    files.put(upload.name(), file);
+    upload.handler(
+        piece -> {
+          if (!complete.future().failed()) {
+            file.content.appendBuffer(piece);
+          }
+        });
+  }
+
+  private void add(Buffer piece) {
+    int limit = isMultipart() ? MAX_FILE_BYTES + MAX_TEXT_BYTES : MAX_TEXT_BYTES;
+    if (complete.future().isComplete()) {
+      return;
+    } else if (bytes + piece.length() > limit) {
+      refuse(tooLarge());
+    } else if (!room.tryAcquire(piece.length())) {
+      refuse(new CallRefused(429, "too many files arrive at the same time"));
+    } else {
+      bytes += piece.length();
+      if (!isMultipart()) {
+        content.appendBuffer(piece);
+      }
+    }
+  }
+
+  static CallRefused tooLarge() {
+    return new CallRefused(
+        413,
+        "a file may have %d bytes, and a body without a file %d"
+            .formatted(MAX_FILE_BYTES, MAX_TEXT_BYTES));
+  }
+
+  private void refuse(CallRefused refusal) {
+    complete.tryFail(refusal);
+  }
+
+  /** The fields of a multipart form that are no files. */
+  MultiMap fields() {
+    return request.formAttributes();
+  }
+
+  /** All of a body that is no multipart form. */
+  String text() {
+    return Utf8.decode(content.getBytes(), 0, content.length(), "body");
+  }
+
+  /** Gives its room to other requests. */
+  void release() {
+    room.release(bytes);
+    bytes = 0;
+  }
+}

@@ -1,0 +1,252 @@
+package dev.parley.cli.bot;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
+import dev.parley.cli.key.DefaultNode;
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.BlockingClient;
+import dev.parley.cli.shell.BlockingEvents;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.ShutdownHook;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.chat.Account;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.crypto.SigningKey;
+import dev.parley.crypto.Wallet;
+import dev.parley.node.FailureText;
+import dev.parley.node.HostPort;
+import dev.parley.node.http.server.LocalMachine;
+import dev.parley.protocol.Bytes;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** {@code parley bot}: a gateway that holds a bot's key, and encrypts for programs that cannot. */
+public final class BotCommand extends Command implements Callable<Void> {
+
+  private static final int PASSPHRASE_BYTES = 24;
+
+  private final Argument<Path> key =
+      option(
+              "--key",
+              "FILE",
+              Path.class,
+              "The bot's own key file. With --join it is made if there is none.")
+          .inherited();
+  private final Argument<Path> passphraseFile =
+      option(
+              "--passphrase-file",
+              "FILE",
+              Path.class,
+              "A file whose first line is the passphrase. Without it and without PARLEY_PASSPHRASE, a new"
+                  + " key gets a random one, in a file beside it.")
+          .inherited();
+  private final Argument<Boolean> json = jsonLinesFlag().inherited();
+  private final Argument<JoinLink> link =
+      option(
+              "--join",
+              "LINK",
+              JoinLink.class,
+              "An invite link, in quotes. If it needs approval, the bot waits.")
+          .parsedBy(JoinLink::parse);
+  private final Argument<List<String>> groups =
+      repeatableOption("--group", "TITLE", String.class, "Join this listed group. Repeatable.");
+  private final Argument<String> name =
+      option("--name", "NAME", String.class, "What people see as the bot's name.");
+  private final Argument<URI> node =
+      option(
+          "--node", "URL", URI.class, "The node, by default PARLEY_NODE, or the one of the link.");
+  private final Argument<HostPort> listen =
+      option(
+              "--listen",
+              "HOST:PORT",
+              HostPort.class,
+              "Where programs reach the gateway, by default 127.0.0.1:8081.")
+          .byDefault("127.0.0.1:8081")
+          .parsedBy(BotCommand::parseAddress);
+  private final Argument<Boolean> quiet =
+      flag(
+          "--quiet",
+          "Print neither the token nor the webhooks, for a service whose output is logged.");
+  private final UserKeyFile keyFile = new UserKeyFile(this, this::keyPath, this::passphrasePath);
+
+  public BotCommand() {
+    super(
+        "Run a bot for programs that speak Telegram's Bot API or Slack's webhooks.",
+        "It prints the token of the API, and the webhook of each of the bot's groups.");
+
+    subcommand("show", () -> new SecretsCommand.Show(this));
+    subcommand("new-token", () -> new SecretsCommand.NewToken(this));
+    subcommand("new-hook", () -> new SecretsCommand.NewHook(this));
+  }
+
+  private static HostPort parseAddress(String text) {
+    return Optional.ofNullable(HostPort.parse(text))
+        .orElseThrow(() -> new Malformed("must be HOST:PORT, such as 127.0.0.1:8081"));
+  }
+
+  /** The parts that the subcommands need too. They work without a node. */
+  record Stored(Document root, Numbers numbers, Secrets secrets, SecretsPrinter printer) {}
+
+  Stored stored() {
+    Account account = keyFile.account();
+    Document root = Document.rootIn(account.storage());
+    Numbers numbers = new Numbers(root, account.key());
+    Secrets secrets = new Secrets(root, numbers.of(account.key().address()));
+    return new Stored(
+        root, numbers, secrets, new SecretsPrinter(out(), json.get(), root, numbers, secrets));
+  }
+
+  /** It has no default, so that no person's key is marked as a bot by mistake. */
+  private Path keyPath() {
+    if (key.get() == null) {
+      throw wrongUsage("Missing required option: '--key=FILE'");
+    }
+    return key.get();
+  }
+
+  /** Null if the passphrase comes from the environment or a prompt. */
+  private Path passphrasePath() {
+    if (passphraseFile.get() != null
+        || terminal().environment(Account.PASSPHRASE_VARIABLE).isPresent()) {
+      return passphraseFile.get();
+    }
+    Path beside = besideKey(".passphrase");
+    return Files.exists(beside) || Files.notExists(keyPath()) ? beside : null;
+  }
+
+  private Path besideKey(String suffix) {
+    return keyPath().resolveSibling(keyPath().getFileName() + suffix);
+  }
+
+  @Override
+  @SuppressWarnings("try")
+  public Void call() throws IOException, InterruptedException {
+    if (name.get() != null) {
+      // A bad name must fail before the link is used up.
+      IdentityBlob.EMPTY.withName(name.get());
+    }
+    if (Files.notExists(keyPath())) {
+      createKey();
+    }
+    Account account = keyFile.account();
+    try (FileChannel lock = lock();
+        BlockingClient client = BlockingClient.open(optionsFor(account), account.storage())) {
+      Stored stored = stored();
+      new Setup(client.chat(), stored.root, err())
+          .run(account, link.get(), name.get(), groups.get());
+      serve(client, stored);
+    }
+    return null;
+  }
+
+  private void createKey() throws IOException {
+    if (link.get() == null) {
+      throw new Failure("there is no key file " + keyPath() + "; add --join LINK to make one");
+    }
+    Path beside = besideKey(".passphrase");
+    if (beside.equals(passphrasePath()) && Files.notExists(beside)) {
+      byte[] random = new byte[PASSPHRASE_BYTES];
+      SharedRandom.INSTANCE.nextBytes(random);
+      SecretFile.create(
+          beside, (Bytes.of(random).toHex() + '\n').getBytes(StandardCharsets.US_ASCII));
+    }
+    // A random passphrase needs no slow derivation.
+    keyFile.create(
+        SigningKey.random(),
+        beside.equals(passphrasePath()) ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
+    OwnKeys.create(keyFile.account().storage().keys(), SharedRandom.INSTANCE);
+  }
+
+  /** Two gateways would both send what is in the queue. The lock ends with the channel. */
+  private FileChannel lock() throws IOException {
+    FileChannel file =
+        FileChannel.open(besideKey(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (file.tryLock() == null) {
+      file.close();
+      throw new Failure("another `parley bot` runs with the key file " + keyPath());
+    }
+    return file;
+  }
+
+  private ClientOptions optionsFor(Account account) {
+    URI url =
+        Optional.ofNullable(node.get())
+            .or(() -> DefaultNode.inEnvironment(this))
+            .or(() -> Optional.ofNullable(link.get()).map(JoinLink::node))
+            .or(account::node)
+            .orElse(DefaultNode.LOCAL);
+    try {
+      return ClientOptions.of(url, account.key());
+    } catch (IllegalArgumentException e) {
+      throw wrongUsage(e.getMessage(), e);
+    }
+  }
+
+  /** Returns only by an exception. */
+  @SuppressWarnings("try")
+  private void serve(BlockingClient client, Stored stored) throws InterruptedException {
+    ChatClient chat = client.chat();
+    InstantSource clock = InstantSource.system();
+    Updates updates = new Updates(stored.root);
+    Receiver receiver = new Receiver(chat, stored.root, stored.secrets, updates, clock);
+    try (SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
+        BlockingEvents events = client.events(receiver.cursor());
+        // All that was accepted is on the disk, so there is nothing to wait for.
+        ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
+      // From the first event on, nothing that people write is missed.
+      receiver.take(events.next());
+      TelegramJson objects = new TelegramJson(chat, stored.numbers, stored.secrets, clock);
+      TelegramApi telegram =
+          new TelegramApi(chat, stored.numbers, stored.secrets, queue, updates, objects);
+      int port = deploy(client, new Gateway(listen.get(), chat, stored.secrets, queue, telegram));
+      stored.printer.listensAt(listen.get().host(), port);
+      stored.printer.printApi("ready", !quiet.get());
+      for (boolean hasNews = true; ; hasNews = receiver.take(events.next())) {
+        if (hasNews && !quiet.get()) {
+          stored.printer.printNewHooks();
+        }
+      }
+    }
+  }
+
+  private int deploy(BlockingClient client, Gateway gateway) {
+    try {
+      client.await(client.vertx().deployVerticle(gateway));
+    } catch (RuntimeException e) {
+      String reason =
+          e.getCause() instanceof BindException
+              ? "it is in use, or not on this machine"
+              : FailureText.of(e);
+      throw new Failure(
+          "cannot listen on port "
+              + listen.get().port()
+              + ": "
+              + reason
+              + "; choose another with --listen",
+          e);
+    }
+    if (!LocalMachine.isHost(listen.get().host())) {
+      err()
+          .println(
+              "The gateway speaks plain HTTP: others on its network can read the messages and the secrets.");
+      err().flush();
+    }
+    return gateway.port();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.parley.cli.bot;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
+import dev.parley.client.Retries;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.files.FileException;
+import dev.parley.client.store.StorageException;
+
+/**
+ * A request that the gateway does not carry out. Its message is for the caller, and has no secret.
+ */
+final class CallRefused extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  final int status;
+
+  CallRefused(int status, String reason) {
+    super(reason, null, false, false);
+    this.status = status;
+  }
+
+  static CallRefused badRequest(String reason) {
+    return new CallRefused(400, reason);
+  }
+
+  /** Null if the failure is a defect of the gateway. */
+  static CallRefused of(Throwable failure) {
+    if (failure instanceof CallRefused refusal) {
+      return refusal;
+    } else if (failure instanceof Malformed || failure instanceof FileException) {
+      return badRequest(failure.getMessage());
+    } else if (failure instanceof StorageException || Retries.isTemporary(failure)) {
+      return new CallRefused(503, failure.getMessage());
+    } else if (failure instanceof ApiException || failure instanceof NoEncryptionException) {
+      return new CallRefused(403, failure.getMessage());
+    }
+    return null;
+  }
+}

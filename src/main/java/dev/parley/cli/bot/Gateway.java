@@ -1,0 +1,235 @@
+package dev.parley.cli.bot;
+
+import dev.parley.client.chat.ChatClient;
+import dev.parley.node.HostPort;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.streams.ReadStream;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The HTTP server of the gateway. It reads a body only after the secret in the path is proved, and
+ * leaves all that blocks to other threads. It logs no path.
+ */
+final class Gateway extends VerticleBase {
+
+  static final String GUIDE =
+      "The page /docs/build/gateway of your node says what the gateway has.";
+
+  /** Of those whose body is read. Each has a thread. */
+  static final int MAX_REQUESTS = 128;
+
+  private static final int MAX_LINE_BYTES = 64 * 1024;
+  private static final int IDLE_SECONDS = TelegramApi.MAX_POLL_SECONDS + 40;
+  private static final int RETRY_SECONDS = 5;
+
+  /** A caller reads a refusal only when it has sent its body. It gets this long for the rest. */
+  private static final long LINGER_MS = 10_000;
+
+  private static final String HOOKS = "/hooks/";
+  private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+
+  private interface Work<T> {
+    T with(Body body) throws Exception;
+  }
+
+  private final HostPort listen;
+  private final ChatClient client;
+  private final Secrets secrets;
+  private final SendQueue queue;
+  private final TelegramApi telegram;
+  private final Semaphore bodyBytes = new Semaphore(Body.MAX_HELD_BYTES);
+  private final Semaphore requests = new Semaphore(MAX_REQUESTS);
+  private volatile int port;
+
+  Gateway(
+      HostPort listen, ChatClient client, Secrets secrets, SendQueue queue, TelegramApi telegram) {
+    this.listen = listen;
+    this.client = client;
+    this.secrets = secrets;
+    this.queue = queue;
+    this.telegram = telegram;
+  }
+
+  int port() {
+    return port;
+  }
+
+  static String pathOf(Secrets.Group group) {
+    return HOOKS + group.hook();
+  }
+
+  @Override
+  public Future<?> start() {
+    Router router = Router.router(vertx);
+    router.routeWithRegex("/bot(?<token>[^/]+)/(?<method>\\w+)/?").handler(serving(this::call));
+    router.getWithRegex("/file/bot(?<token>[^/]+)/(?<id>[^/]+)").handler(serving(this::download));
+    router.route(HOOKS + ":secret").handler(serving(this::hook));
+    router.route().handler(serving(any -> Future.failedFuture(new CallRefused(404, GUIDE))));
+    router.errorHandler(
+        400, it -> refuse(it.request(), CallRefused.badRequest("the URL is malformed")));
+    router.errorHandler(404, it -> refuse(it.request(), new CallRefused(404, GUIDE)));
+    HttpServerOptions options =
+        new HttpServerOptions()
+            .setHttp2ClearTextEnabled(false)
+            .setHandle100ContinueAutomatically(true)
+            .setIdleTimeout(IDLE_SECONDS)
+            .setMaxInitialLineLength(MAX_LINE_BYTES)
+            .setMaxFormAttributeSize(Body.MAX_TEXT_BYTES);
+    return vertx
+        .createHttpServer(options)
+        .requestHandler(router)
+        .listen(listen.port(), listen.host())
+        .onSuccess(server -> port = server.actualPort());
+  }
+
+  private Handler<RoutingContext> serving(Function<RoutingContext, Future<?>> route) {
+    return context -> {
+      HttpServerRequest request = context.request();
+      if (!request.isEnded()) {
+        request.pause();
+      }
+      if (isFromWebPage(request)) {
+        refuse(request, new CallRefused(403, "the gateway does not serve web pages"));
+      } else {
+        route.apply(context).onFailure(failure -> refuse(request, failure));
+      }
+    };
+  }
+
+  /** Browsers say where a request comes from, and "none" if the user has typed its address. */
+  private static boolean isFromWebPage(HttpServerRequest request) {
+    String site = request.getHeader("Sec-Fetch-Site");
+    return request.headers().contains(HttpHeaders.ORIGIN) || site != null && !site.equals("none");
+  }
+
+  private Future<?> call(RoutingContext context) {
+    String method = context.pathParam("method");
+    String query = context.request().query();
+    return requireToken(context)
+        .compose(
+            proved -> withBody(context, body -> telegram.call(method, Parameters.of(query, body))))
+        .onSuccess(
+            result -> answer(context.response(), JsonObject.of("ok", true, "result", result)));
+  }
+
+  private Future<?> download(RoutingContext context) {
+    String id = context.pathParam("id");
+    HttpServerResponse response = context.response();
+    return requireToken(context)
+        .compose(proved -> withBody(context, body -> telegram.download(id)))
+        .compose(
+            download -> {
+              long size = download.file().size();
+              response.putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream");
+              response.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(size));
+              ReadStream<Buffer> content = client.stream(download, 0, size);
+              response.closeHandler(closed -> content.handler(null));
+              return content.pipe().endOnFailure(false).to(response);
+            });
+  }
+
+  private Future<?> requireToken(RoutingContext context) {
+    String token = context.pathParam("token");
+    return vertx
+        .executeBlocking(() -> secrets.isToken(token), false)
+        .compose(
+            isRight ->
+                isRight
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(new CallRefused(401, "the token is wrong")));
+  }
+
+  private Future<?> hook(RoutingContext context) {
+    String secret = context.pathParam("secret");
+    if (context.request().method() != HttpMethod.POST) {
+      return Future.failedFuture(new CallRefused(405, "a webhook takes only POST"));
+    }
+    return vertx
+        .executeBlocking(() -> secrets.withHook(secret), false)
+        .map(found -> found.orElseThrow(() -> new CallRefused(404, "there is no such webhook")))
+        .compose(group -> withBody(context, body -> post(group, body)))
+        .onSuccess(queued -> answer(context.response(), "ok"));
+  }
+
+  private int post(Secrets.Group group, Body body) {
+    if (body.isMultipart()) {
+      throw new CallRefused(415, "a webhook takes JSON or plain text, and no files");
+    }
+    Text text = Webhook.textOf(body.text(), body.hasType("application/json"));
+    return queue.add(Job.message(group.recipient(), text, 0));
+  }
+
+  private <T> Future<T> withBody(RoutingContext context, Work<T> work) {
+    Body body = new Body(context.request(), bodyBytes);
+    return body.read()
+        .compose(read -> onOwnThread(() -> work.with(body)))
+        .andThen(done -> body.release());
+  }
+
+  private <T> Future<T> onOwnThread(Callable<T> work) {
+    if (!requests.tryAcquire()) {
+      return Future.failedFuture(new CallRefused(429, "too many requests at the same time"));
+    }
+    return client.encrypted().plain().procedures().spawn(work).andThen(done -> requests.release());
+  }
+
+  private void refuse(HttpServerRequest request, Throwable failure) {
+    HttpServerResponse response = request.response();
+    CallRefused refusal = CallRefused.of(failure);
+    if (response.closed() || response.headWritten()) {
+      request.connection().close();
+      return;
+    } else if (refusal == null) {
+      LOG.error("A request has failed", failure);
+      refusal = new CallRefused(500, "the log of the gateway says why");
+    }
+    response.setStatusCode(refusal.status).headers().clear();
+    // Programs compare these words with Telegram's, such as "Bad Request: chat not found".
+    String description = response.getStatusMessage() + ": " + refusal.getMessage();
+    JsonObject json =
+        JsonObject.of("ok", false, "error_code", refusal.status, "description", description);
+    if (refusal.status == 429) {
+      response.putHeader(HttpHeaders.RETRY_AFTER, String.valueOf(RETRY_SECONDS));
+      json.put("parameters", JsonObject.of("retry_after", RETRY_SECONDS));
+    }
+    answer(response, request.uri().startsWith(HOOKS) ? description + '\n' : json);
+    discardBody(request);
+  }
+
+  private void discardBody(HttpServerRequest request) {
+    if (!request.isEnded()) {
+      long timer = vertx.setTimer(LINGER_MS, late -> request.connection().close());
+      request
+          .setExpectMultipart(false)
+          .handler(null)
+          .endHandler(end -> vertx.cancelTimer(timer))
+          .resume();
+    }
+  }
+
+  private static void answer(HttpServerResponse response, Object content) {
+    if (!response.closed()) {
+      response
+          .putHeader(
+              HttpHeaders.CONTENT_TYPE,
+              content instanceof JsonObject ? "application/json" : "text/plain; charset=utf-8")
+          .putHeader("X-Content-Type-Options", "nosniff")
+          .end(content.toString());
+    }
+  }
+}

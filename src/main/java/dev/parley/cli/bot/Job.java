@@ -1,0 +1,62 @@
+package dev.parley.cli.bot;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.content.Poll;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * Something that the gateway has accepted to send.
+ *
+ * @param text of a message or an edit, the emoji of a reaction, or the question of a poll
+ * @param target the number of the message that it answers or changes; 0 for none
+ * @param poll null unless it is one
+ * @param fileName null without a file
+ */
+record Job(Kind kind, Recipient chat, Text text, int target, Poll poll, String fileName) {
+
+  enum Kind {
+    MESSAGE,
+    EDIT,
+    DELETE,
+    REACTION
+  }
+
+  static Job message(Recipient chat, Text text, int replyTo) {
+    return new Job(Kind.MESSAGE, chat, text, replyTo, null, null);
+  }
+
+  static Job poll(Recipient chat, Poll poll, int replyTo) {
+    return new Job(Kind.MESSAGE, chat, Text.plain(poll.question()), replyTo, poll, null);
+  }
+
+  static Job change(Kind kind, Recipient chat, int target, Text text) {
+    return new Job(kind, chat, text, target, null, null);
+  }
+
+  Job withFile(String name, Text caption) {
+    return new Job(kind, chat, caption, target, poll, name);
+  }
+
+  JsonObject toJson() {
+    JsonObject json = JsonObject.of("kind", kind.name(), "chat", chat.toString(), "target", target);
+    json.put("text", text.words()).put("markdown", text.markdown()).put("file", fileName);
+    return poll == null ? json : json.put("options", poll.options()).put("several", poll.several());
+  }
+
+  static Job of(JsonObject json) {
+    Text text = new Text(json.getString("text"), json.getBoolean("markdown"));
+    Poll poll = null;
+    if (json.containsKey("options")) {
+      List<String> options = json.getJsonArray("options").stream().map(String.class::cast).toList();
+      poll = Poll.of(text.words(), options).withSeveral(json.getBoolean("several"));
+    }
+    return new Job(
+        Kind.valueOf(json.getString("kind")),
+        Recipient.parse(json.getString("chat")),
+        text,
+        json.getInteger("target"),
+        poll,
+        json.getString("file"));
+  }
+}

@@ -1,0 +1,161 @@
+package dev.parley.cli.bot;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The parameters of a call of Telegram's API. Libraries send them in the query, as a form or as
+ * JSON, and any value may come as a string.
+ */
+final class Parameters {
+
+  private static final int MAX_FIELDS = 256;
+  private static final String ATTACHED = "attach://";
+
+  private final JsonObject values;
+  private final Map<String, Body.File> files;
+
+  private Parameters(JsonObject values, Map<String, Body.File> files) {
+    this.values = values;
+    this.files = files;
+  }
+
+  /**
+   * @param query null if there is none
+   */
+  static Parameters of(String query, Body body) {
+    JsonObject values = new JsonObject();
+    parseForm(Objects.requireNonNullElse(query, "")).forEach(values::put);
+    if (body.isMultipart()) {
+      body.fields().forEach(field -> values.put(field.getKey(), field.getValue()));
+    } else if (body.text().stripLeading().startsWith("{")
+        || body.hasType("application/json") && !body.text().isBlank()) {
+      values.mergeIn(parseObject(body.text()));
+    } else {
+      parseForm(body.text()).forEach(values::put);
+    }
+    return new Parameters(values, body.files);
+  }
+
+  static Map<String, String> parseForm(String form) {
+    Map<String, String> fields = new HashMap<>();
+    try {
+      new QueryStringDecoder(
+              "?" + form.replace("#", "%23"), StandardCharsets.UTF_8, true, MAX_FIELDS, true)
+          .parameters()
+          .forEach((name, all) -> fields.put(name, all.get(0)));
+    } catch (IllegalArgumentException e) {
+      throw CallRefused.badRequest("a % in the form is not followed by two hex digits");
+    }
+    return fields;
+  }
+
+  /** Go's libraries send {@code null} for a call without parameters. */
+  static JsonObject parseObject(String json) {
+    Object parsed = parse(json, "the body");
+    if (parsed != null && !(parsed instanceof JsonObject)) {
+      throw CallRefused.badRequest("the body is not a JSON object");
+    }
+    return parsed == null ? new JsonObject() : (JsonObject) parsed;
+  }
+
+  private static Object parse(String json, String what) {
+    try {
+      return Json.decodeValue(json);
+    } catch (DecodeException e) {
+      throw CallRefused.badRequest(what + " is not valid JSON");
+    }
+  }
+
+  /** Empty if it is absent. */
+  String text(String name) {
+    Object value = values.getValue(name);
+    if (value instanceof JsonObject || value instanceof JsonArray) {
+      throw CallRefused.badRequest(name + " must be a string");
+    }
+    return value == null ? "" : value.toString();
+  }
+
+  String required(String name) {
+    if (text(name).isBlank()) {
+      throw CallRefused.badRequest(name + " is empty");
+    }
+    return text(name);
+  }
+
+  long number(String name, long ifAbsent) {
+    // Python sends a timeout as "10.0".
+    String text = text(name).replaceFirst("\\.\\d{1,20}$", "");
+    if (!text.isEmpty() && !text.matches("-?\\d{1,18}")) {
+      throw CallRefused.badRequest(name + " must be an integer");
+    }
+    return text.isEmpty() ? ifAbsent : Long.parseLong(text);
+  }
+
+  boolean flag(String name) {
+    return text(name).equalsIgnoreCase("true") || text(name).equals("1");
+  }
+
+  /** Empty if it is absent. */
+  Parameters object(String name) {
+    return objectOf(name, nested(name));
+  }
+
+  private static Parameters objectOf(String name, Object value) {
+    if (value != null && !(value instanceof JsonObject)) {
+      throw CallRefused.badRequest(name + " must be a JSON object");
+    }
+    return new Parameters(value == null ? new JsonObject() : (JsonObject) value, Map.of());
+  }
+
+  /** The strings of a list. Of an object in it, one field is taken. Empty if it is absent. */
+  List<String> strings(String name, String field) {
+    Object value = nested(name);
+    if (value != null && !(value instanceof JsonArray)) {
+      throw CallRefused.badRequest(name + " must be a JSON array");
+    }
+    return value == null
+        ? List.of()
+        : ((JsonArray) value)
+            .stream()
+                .map(one -> one instanceof String text ? text : objectOf(name, one).required(field))
+                .toList();
+  }
+
+  private Object nested(String name) {
+    Object value = values.getValue(name);
+    if (value instanceof String json) {
+      return json.isEmpty() ? null : parse(json, name);
+    }
+    return value;
+  }
+
+  /** The file that was sent in this field, or that the field names. */
+  Optional<Body.File> file(String name) {
+    String value = text(name);
+    return Optional.ofNullable(
+        files.get(value.startsWith(ATTACHED) ? value.substring(ATTACHED.length()) : name));
+  }
+
+  /** A text with the styles of {@code parse_mode}. */
+  Text styled(String name) {
+    String words = text(name);
+    return switch (text("parse_mode").toLowerCase(Locale.ROOT)) {
+      case "" -> Text.plain(words.strip());
+      case "html" -> TelegramHtml.parse(words);
+      case "markdown" -> TelegramMarkdown.parse(words, false);
+      case "markdownv2" -> TelegramMarkdown.parse(words, true);
+      default -> throw CallRefused.badRequest("unsupported parse_mode");
+    };
+  }
+}

@@ -1,0 +1,158 @@
+package dev.parley.cli.bot;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.ApiException;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.chat.Answer;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.GroupDetails;
+import dev.parley.client.content.Content;
+import dev.parley.protocol.Hash;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the events of the bot's chats: it makes updates of what people write, and follows the bot's
+ * groups. It blocks, and belongs to one thread.
+ */
+final class Receiver {
+
+  /** Events that come again after a restart do no harm, so the cursor is saved only this often. */
+  private static final Duration SAVE_EVERY = Duration.ofSeconds(10);
+
+  private static final int PAGE = 100;
+  private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
+
+  private final ChatClient client;
+  private final Secrets secrets;
+  private final Updates updates;
+  private final Document saved;
+  private final InstantSource clock;
+
+  /** That of the latest event. More events may come with the same cursor. */
+  private String cursor;
+
+  private Instant savedAt = Instant.EPOCH;
+  private boolean isInterrupted;
+
+  Receiver(
+      ChatClient client, Document root, Secrets secrets, Updates updates, InstantSource clock) {
+    this.client = client;
+    this.secrets = secrets;
+    this.updates = updates;
+    this.saved = root.child("cursor");
+    this.clock = clock;
+    this.cursor = saved.text().isEmpty() ? null : saved.text();
+  }
+
+  /** Where the events go on; null at the first start. */
+  String cursor() {
+    return cursor;
+  }
+
+  /** Returns whether the bot's groups may have changed. */
+  boolean take(ChatEvent event) {
+    noteCursor(event.cursor());
+    if (event instanceof ChatEvent.Received it) {
+      hear(it.message());
+    } else if (event instanceof ChatEvent.Decrypted it) {
+      hear(it.message());
+    } else if (event instanceof ChatEvent.Changed it) {
+      hear(it.change());
+    } else if (event instanceof ChatEvent.Failed it) {
+      LOG.warn(
+          "An event was skipped (chat: {}): {}", it.chat(), Printable.of(it.cause().toString()));
+    } else if (event instanceof ChatEvent.Other it) {
+      return take(it.event());
+    }
+    return false;
+  }
+
+  private void noteCursor(String next) {
+    if (next == null || next.equals(cursor)) {
+      return;
+    }
+    if (Duration.between(savedAt, clock.instant()).abs().compareTo(SAVE_EVERY) >= 0) {
+      saved.set(cursor == null ? next : cursor);
+      savedAt = clock.instant();
+    }
+    cursor = next;
+  }
+
+  /** Bots do not hear bots, or two would answer each other without end. */
+  private void hear(ChatMessage message) {
+    Content content = message.content();
+    boolean isUpdate =
+        content instanceof Content.Text
+            || content instanceof Content.Edit
+            || content instanceof Content.Vote;
+    if (isUpdate && !message.own() && await(client.bots(List.of(message.author()))).isEmpty()) {
+      updates.add(message);
+    }
+  }
+
+  private boolean take(LiveEvent event) {
+    if (event instanceof LiveEvent.Interrupted lost && !isInterrupted) {
+      isInterrupted = true;
+      LOG.warn("No messages arrive; trying again: {}", Printable.of(lost.reason()));
+    } else if (event instanceof LiveEvent.Ready) {
+      isInterrupted = false;
+      checkAllGroups();
+      return true;
+    } else if (event instanceof LiveEvent.GroupChange change && !change.isOfNetwork()) {
+      check(change.op().chat());
+      return true;
+    }
+    return false;
+  }
+
+  private void checkAllGroups() {
+    Set<Hash> groups = new LinkedHashSet<>();
+    secrets.joined().forEach(group -> groups.add(group.chat()));
+    String after = null;
+    do {
+      Answer<ConversationPage> answer = await(client.conversations(PAGE, after).otherwiseEmpty());
+      if (answer == null) {
+        // The connection is lost, and the next one checks again.
+        return;
+      }
+      answer.page().conversations().stream()
+          .filter(one -> one.peer() == null)
+          .forEach(one -> groups.add(one.chat()));
+      after = answer.page().next();
+    } while (after != null && groups.size() < Secrets.MAX_GROUPS);
+    groups.forEach(this::check);
+  }
+
+  private void check(Hash group) {
+    GroupDetails details;
+    try {
+      details = await(client.group(group));
+    } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
+      if (ApiException.hasCode(e, "not_member")) {
+        secrets.noteRemoved(group);
+      } else {
+        LOG.warn("The group {} cannot be read: {}", group, Printable.of(e.getMessage()));
+      }
+      return;
+    }
+    if (details.members().containsKey(client.address())) {
+      secrets.noteMember(group, details.title());
+    } else {
+      secrets.noteRemoved(group);
+    }
+  }
+}

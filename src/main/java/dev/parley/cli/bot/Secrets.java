@@ -1,0 +1,145 @@
+package dev.parley.cli.bot;
+
+import dev.parley.client.Recipient;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The token of the API, and the bot's groups with their webhooks. Nothing is cached, so a secret
+ * that another process replaces stops working at once. The methods block.
+ */
+final class Secrets {
+
+  /** Any member can add the bot to groups. Further ones get no webhook. */
+  static final int MAX_GROUPS = 1_000;
+
+  private static final int SECRET_BYTES = 16;
+
+  /**
+   * A group that the bot is or was in. Its webhook works again if the bot comes back.
+   *
+   * @param title not escaped
+   */
+  record Group(Hash chat, String title, String hook, boolean isMember) {
+
+    Recipient recipient() {
+      return new Recipient.Group(chat);
+    }
+  }
+
+  private final Document token;
+  private final Document groups;
+  private final long botNumber;
+
+  Secrets(Document root, long botNumber) {
+    this.token = root.child("token");
+    this.groups = root.child("groups");
+    this.botNumber = botNumber;
+    root.atomically(
+        () -> {
+          if (token().isEmpty()) {
+            replaceToken();
+          }
+        });
+  }
+
+  String token() {
+    return token.text();
+  }
+
+  /** Libraries expect the bot's number before the colon. */
+  void replaceToken() {
+    token.set(botNumber + ":" + newSecret());
+  }
+
+  boolean isToken(String given) {
+    return areEqual(token(), given);
+  }
+
+  /** The groups that the bot is in, in the order in which it came. */
+  List<Group> joined() {
+    return all().values().stream().filter(Group::isMember).toList();
+  }
+
+  Optional<Group> group(Hash chat) {
+    return Optional.ofNullable(all().get(chat));
+  }
+
+  Optional<Group> withHook(String given) {
+    return all().values().stream().filter(group -> areEqual(group.hook, given)).findAny();
+  }
+
+  void replaceHook(Hash chat) {
+    change(
+        all ->
+            all.computeIfPresent(
+                chat, (id, old) -> new Group(id, old.title, newSecret(), old.isMember)));
+  }
+
+  /** Notes that the bot is in a group, and its present title. */
+  void noteMember(Hash chat, String title) {
+    change(
+        all -> {
+          if (all.size() >= MAX_GROUPS) {
+            all.values().removeIf(group -> !group.isMember && !group.chat.equals(chat));
+          }
+          Group old = all.get(chat);
+          if (old != null || all.size() < MAX_GROUPS) {
+            all.put(chat, new Group(chat, title, old == null ? newSecret() : old.hook, true));
+          }
+        });
+  }
+
+  void noteRemoved(Hash chat) {
+    change(
+        all -> all.computeIfPresent(chat, (id, old) -> new Group(id, old.title, old.hook, false)));
+  }
+
+  private Map<Hash, Group> all() {
+    Map<Hash, Group> all = new LinkedHashMap<>();
+    for (Map.Entry<String, Object> stored : groups.json()) {
+      Hash chat = Hash.parse(stored.getKey());
+      JsonObject json = (JsonObject) stored.getValue();
+      all.put(
+          chat,
+          new Group(
+              chat, json.getString("title"), json.getString("hook"), json.getBoolean("member")));
+    }
+    return all;
+  }
+
+  private void change(Consumer<Map<Hash, Group>> change) {
+    groups.atomically(
+        () -> {
+          Map<Hash, Group> all = all();
+          change.accept(all);
+          JsonObject json = new JsonObject();
+          all.forEach(
+              (chat, it) ->
+                  json.put(
+                      chat.toHex(),
+                      JsonObject.of("title", it.title, "hook", it.hook, "member", it.isMember)));
+          groups.set(json);
+        });
+  }
+
+  private static String newSecret() {
+    byte[] secret = new byte[SECRET_BYTES];
+    SharedRandom.INSTANCE.nextBytes(secret);
+    return Bytes.of(secret).toHex();
+  }
+
+  private static boolean areEqual(String secret, String given) {
+    return MessageDigest.isEqual(
+        secret.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.parley.cli.bot;
+
+import dev.parley.cli.shell.Argument;
+import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.Failure;
+import java.util.List;
+
+/** The subcommands of {@code parley bot}. They also work while the gateway runs. */
+abstract class SecretsCommand extends Command implements Runnable {
+
+  private final BotCommand bot;
+
+  private SecretsCommand(BotCommand bot, String description) {
+    super(description);
+    this.bot = bot;
+  }
+
+  @Override
+  public final void run() {
+    BotCommand.Stored stored = bot.stored();
+    if (!stored.printer().hasRun()) {
+      throw new Failure("this bot has not been ready yet; start it with `parley bot`");
+    }
+    run(stored.secrets(), stored.printer());
+  }
+
+  abstract void run(Secrets secrets, SecretsPrinter printer);
+
+  /** {@code parley bot show}. */
+  static final class Show extends SecretsCommand {
+
+    Show(BotCommand bot) {
+      super(bot, "Print the token and the webhooks again.");
+    }
+
+    @Override
+    void run(Secrets secrets, SecretsPrinter printer) {
+      printer.printApi("", true);
+      printer.printNewHooks();
+    }
+  }
+
+  /** {@code parley bot new-token}. */
+  static final class NewToken extends SecretsCommand {
+
+    NewToken(BotCommand bot) {
+      super(bot, "Replace the token. The old one stops working at once.");
+    }
+
+    @Override
+    void run(Secrets secrets, SecretsPrinter printer) {
+      secrets.replaceToken();
+      printer.printApi("", true);
+    }
+  }
+
+  /** {@code parley bot new-hook}. */
+  static final class NewHook extends SecretsCommand {
+
+    private final Argument<String> group =
+        parameter("GROUP", String.class, "Its title, or its present webhook.");
+
+    NewHook(BotCommand bot) {
+      super(bot, "Replace the webhook of a group. The old one stops working at once.");
+    }
+
+    @Override
+    void run(Secrets secrets, SecretsPrinter printer) {
+      String typed = group.get();
+      List<Secrets.Group> found =
+          secrets.joined().stream()
+              .filter(one -> typed.equalsIgnoreCase(one.title()) || typed.endsWith(one.hook()))
+              .toList();
+      if (found.size() != 1) {
+        throw new Failure(
+            found.isEmpty()
+                ? "the bot is in no such group; `parley bot show` lists its groups"
+                : found.size() + " groups have this title: give the webhook of one of them");
+      }
+      secrets.replaceHook(found.get(0).chat());
+      printer.printHook(secrets.group(found.get(0).chat()).orElseThrow());
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.parley.cli.bot;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.cli.chat.text.ListedGroupText;
+import dev.parley.cli.shell.Printable;
+import dev.parley.client.Retries;
+import dev.parley.client.chat.Account;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.network.GroupListing;
+import dev.parley.client.network.LinkRefusedException;
+import dev.parley.crypto.JoinLink;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.util.List;
+
+/**
+ * Brings a bot into its network and its groups. Each step is done once, so the same command line
+ * starts the bot again, also while its node is down. The methods block.
+ */
+final class Setup {
+
+  private static final String DEFAULT_NAME = "Bot";
+  private static final long APPROVAL_POLL_MS = 2_000;
+
+  private final ChatClient client;
+  private final Document done;
+  private final PrintWriter err;
+
+  Setup(ChatClient client, Document root, PrintWriter err) {
+    this.client = client;
+    this.done = root.child("setup");
+    this.err = err;
+  }
+
+  private interface Step {
+    void run() throws InterruptedException, IOException;
+  }
+
+  /**
+   * @param link null if there is none
+   * @param name null to keep the bot's name
+   */
+  void run(Account account, JoinLink link, String name, List<String> groups)
+      throws InterruptedException, IOException {
+    String linkId = link == null ? done.child("link").text() : link.key().address().toString();
+    once("link", linkId, () -> join(account, link));
+    once("profile", "of " + linkId, this::publishProfile);
+    if (name != null) {
+      once("name", name, () -> await(client.setName(name)));
+    } else if (await(client.names(List.of(client.address()))).isEmpty()) {
+      await(client.setName(DEFAULT_NAME));
+    }
+    once("approval", "of " + linkId, this::awaitApproval);
+    for (String title : groups) {
+      once("group " + title, "of " + linkId, () -> joinListed(title));
+    }
+  }
+
+  /** Does a step unless its last run had this value. */
+  private void once(String name, String value, Step step) throws InterruptedException, IOException {
+    if (!done.child(name).text().equals(value)) {
+      step.run();
+      done.child(name).set(value);
+    }
+  }
+
+  private void join(Account account, JoinLink link) throws IOException {
+    try {
+      await(client.join(link));
+    } catch (LinkRefusedException refused) {
+      // A start that was interrupted may have used the link up.
+      boolean isAdmitted = await(client.network().isWaiting().map(true).otherwise(false));
+      if (refused.reason() != LinkRefusedException.Reason.USED_UP || !isAdmitted) {
+        throw refused;
+      }
+      err.println(Printable.of(refused.getMessage()) + " The bot starts without it.");
+    }
+    String url = client.encrypted().plain().urls().get(0).toString();
+    account.rememberNode(URI.create(url.replaceFirst("/$", "")));
+  }
+
+  private void publishProfile() {
+    await(client.publishKey());
+    await(client.markAsBot());
+  }
+
+  private void awaitApproval() throws InterruptedException {
+    if (await(client.network().isWaiting())) {
+      err.println("The bot has asked to join, and waits until an admin approves that.");
+      err.flush();
+      while (await(client.network().isWaiting().recover(Setup::waitsIfTemporary))) {
+        Thread.sleep(APPROVAL_POLL_MS);
+      }
+    }
+  }
+
+  private static Future<Boolean> waitsIfTemporary(Throwable failure) {
+    return Retries.isTemporary(failure)
+        ? Future.succeededFuture(true)
+        : Future.failedFuture(failure);
+  }
+
+  private void joinListed(String title) {
+    GroupListing group = ListedGroupText.find(await(client.network().listedGroups()), title);
+    if (group.state() != GroupListing.State.MEMBER) {
+      await(client.network().joinListed(group.chat()));
+    }
+  }
+}

@@ -1,0 +1,249 @@
+package dev.parley.cli.bot;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Emoji;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Poll;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The methods of Telegram's Bot API that the gateway has. They block. */
+final class TelegramApi {
+
+  /** Idle connections are closed after a longer time. */
+  static final int MAX_POLL_SECONDS = 50;
+
+  private static final int MAX_UPDATES_AT_ONCE = 100;
+  private static final Pattern FILE_ID = Pattern.compile("(\\d{1,10})-(\\d{1,2})");
+
+  private final ChatClient client;
+  private final Numbers numbers;
+  private final Secrets secrets;
+  private final SendQueue queue;
+  private final Updates updates;
+  private final TelegramJson json;
+
+  TelegramApi(
+      ChatClient client,
+      Numbers numbers,
+      Secrets secrets,
+      SendQueue queue,
+      Updates updates,
+      TelegramJson json) {
+    this.client = client;
+    this.numbers = numbers;
+    this.secrets = secrets;
+    this.queue = queue;
+    this.updates = updates;
+    this.json = json;
+  }
+
+  /** Returns the result of a method. */
+  Object call(String method, Parameters given) throws InterruptedException {
+    return switch (method.toLowerCase(Locale.ROOT)) {
+      case "getme" ->
+          json.me()
+              .put("can_join_groups", true)
+              .put("can_read_all_group_messages", true)
+              .put("supports_inline_queries", false);
+      case "getupdates" -> getUpdates(given);
+      case "getchat" -> json.fullChat(chatOf(given));
+      case "getfile" -> getFile(given.required("file_id"));
+      case "sendmessage" -> sendMessage(given);
+      case "sendphoto" -> sendFile(given, "photo");
+      case "senddocument" -> sendFile(given, "document");
+      case "sendpoll" -> sendPoll(given);
+      case "sendchataction" -> sendChatAction(given);
+      case "editmessagetext" -> editMessageText(given);
+      case "deletemessage" -> change(Job.Kind.DELETE, given, "");
+      case "setmessagereaction" -> setMessageReaction(given);
+      case "deletewebhook" -> deleteWebhook(given);
+      case "setmycommands" -> true;
+      default -> throw new CallRefused(404, "Parley does not have this method. " + Gateway.GUIDE);
+    };
+  }
+
+  private JsonArray getUpdates(Parameters given) throws InterruptedException {
+    int limit =
+        (int)
+            Math.max(1, Math.min(given.number("limit", MAX_UPDATES_AT_ONCE), MAX_UPDATES_AT_ONCE));
+    long seconds = Math.max(0, Math.min(given.number("timeout", 0), MAX_POLL_SECONDS));
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    List<String> kinds = given.strings("allowed_updates", "type");
+    updates.confirmBefore(given.number("offset", 0));
+    while (true) {
+      List<Updates.Update> next = updates.await(limit, deadline);
+      List<JsonObject> told =
+          next.stream()
+              .flatMap(update -> json.update(update).stream())
+              .filter(update -> kinds.isEmpty() || kinds.stream().anyMatch(update::containsKey))
+              .toList();
+      if (next.isEmpty() || !told.isEmpty()) {
+        return new JsonArray(told);
+      }
+      // The program cannot confirm what it does not get.
+      updates.confirmBefore(next.get(next.size() - 1).id() + 1);
+    }
+  }
+
+  private boolean deleteWebhook(Parameters given) {
+    if (given.flag("drop_pending_updates")) {
+      updates.confirmAll();
+    }
+    return true;
+  }
+
+  private JsonObject sendMessage(Parameters given) {
+    Recipient chat = chatOf(given);
+    Job job = Job.message(chat, wordsOf(given), replyTo(chat, given));
+    return json.sent(queue.add(job), job, null);
+  }
+
+  private static Text wordsOf(Parameters given) {
+    Text text = given.styled("text");
+    if (text.words().isEmpty()) {
+      throw CallRefused.badRequest("message text is empty");
+    }
+    return text;
+  }
+
+  private JsonObject sendFile(Parameters given, String field) {
+    Recipient chat = chatOf(given);
+    Job message = Job.message(chat, given.styled("caption"), replyTo(chat, given));
+    Body.File file = given.file(field).orElseGet(() -> copyOf(given.required(field)));
+    if (file.content().length() > Body.MAX_FILE_BYTES) {
+      throw Body.tooLarge();
+    }
+    byte[] content = file.content().getBytes();
+    Attachment described = FileUpload.of(file.name(), content).file();
+    Job job = message.withFile(described.name(), message.text());
+    return json.sent(queue.add(job, content), job, described);
+  }
+
+  /** The gateway fetches no URL: a program could be talked into showing a page of its network. */
+  private Body.File copyOf(String fileId) {
+    if (fileId.contains("://")) {
+      throw CallRefused.badRequest("upload the file, or give its file_id: Parley fetches no URL");
+    }
+    FileDownload download = download(fileId);
+    return new Body.File(download.file().name(), Buffer.buffer(await(client.read(download))));
+  }
+
+  private JsonObject getFile(String id) {
+    return TelegramJson.file(id, download(id).file()).put("file_path", id);
+  }
+
+  /** The file with an id. Its path is the same. */
+  FileDownload download(String id) {
+    Matcher parts = FILE_ID.matcher(id);
+    FileDownload download =
+        Optional.of(parts)
+            .filter(Matcher::matches)
+            .flatMap(matched -> numbers.message(Long.parseLong(parts.group(1))))
+            .filter(target -> target.id() != null)
+            .flatMap(target -> json.text(target.chat(), target.id()))
+            .flatMap(
+                text ->
+                    text.downloads().stream().skip(Integer.parseInt(parts.group(2))).findFirst())
+            .orElseThrow(() -> CallRefused.badRequest("invalid file_id"));
+    if (download.file().size() > Body.MAX_FILE_BYTES) {
+      throw CallRefused.badRequest("file is too big");
+    }
+    return download;
+  }
+
+  private JsonObject sendPoll(Parameters given) {
+    if (given.text("type").equals("quiz")) {
+      throw CallRefused.badRequest("Parley has no quizzes");
+    } else if (given.flag("is_anonymous")) {
+      throw CallRefused.badRequest(
+          "Parley has no anonymous polls: everybody sees who has voted for what");
+    }
+    Recipient chat = chatOf(given);
+    Poll poll =
+        Poll.of(given.required("question"), given.strings("options", "text"))
+            .withSeveral(given.flag("allows_multiple_answers"));
+    Job job = Job.poll(chat, poll, replyTo(chat, given));
+    return json.sent(queue.add(job), job, null);
+  }
+
+  /** Each action shows as typing. It is not worth a wait, nor an error. */
+  private boolean sendChatAction(Parameters given) {
+    client.typing(chatOf(given));
+    return true;
+  }
+
+  private JsonObject editMessageText(Parameters given) {
+    Recipient chat = chatOf(given);
+    int target = messageIn(chat, given.number("message_id", 0));
+    if (!numbers.message(target).orElseThrow().isOwn()) {
+      throw CallRefused.badRequest("message can't be edited");
+    }
+    Job job = Job.change(Job.Kind.EDIT, chat, target, wordsOf(given));
+    queue.add(job);
+    JsonObject edited = json.sent(target, job, null);
+    return edited.put("edit_date", edited.getValue("date"));
+  }
+
+  private boolean setMessageReaction(Parameters given) {
+    List<String> emoji = given.strings("reaction", "emoji");
+    if (emoji.size() > 1 || !emoji.stream().allMatch(Emoji::isOne)) {
+      throw CallRefused.badRequest("a reaction is one emoji");
+    }
+    return change(Job.Kind.REACTION, given, String.join("", emoji));
+  }
+
+  private boolean change(Job.Kind kind, Parameters given, String emoji) {
+    Recipient chat = chatOf(given);
+    queue.add(
+        Job.change(kind, chat, messageIn(chat, given.number("message_id", 0)), Text.plain(emoji)));
+    return true;
+  }
+
+  /** A chat is named by its number. The address of a user, or the id of a group, works too. */
+  private Recipient chatOf(Parameters given) {
+    String id = given.required("chat_id");
+    Optional<Recipient> named = Optional.empty();
+    if (id.matches("-?\\d{1,18}")) {
+      named = numbers.chat(Long.parseLong(id));
+    } else if (id.matches("0x\\p{XDigit}{40}|\\p{XDigit}{64}")) {
+      named = Optional.of(Recipient.parse(id));
+    }
+    return named
+        .filter(
+            chat -> !(chat instanceof Recipient.Group it) || secrets.group(it.chat()).isPresent())
+        .orElseThrow(() -> CallRefused.badRequest("chat not found"));
+  }
+
+  /** 0 if it is no reply. A message is sent also if the one that it answers is not known. */
+  private int replyTo(Recipient chat, Parameters given) {
+    long number =
+        given
+            .object("reply_parameters")
+            .number("message_id", given.number("reply_to_message_id", 0));
+    return isIn(chat, number) ? (int) number : 0;
+  }
+
+  private int messageIn(Recipient chat, long number) {
+    if (!isIn(chat, number)) {
+      throw CallRefused.badRequest("message not found");
+    }
+    return (int) number;
+  }
+
+  private boolean isIn(Recipient chat, long number) {
+    return numbers.message(number).filter(target -> target.chat().equals(chat)).isPresent();
+  }
+}

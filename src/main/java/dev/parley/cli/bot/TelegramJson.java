@@ -1,0 +1,240 @@
+package dev.parley.cli.bot;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.Names;
+import dev.parley.client.content.Attachment;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
+import dev.parley.client.content.Poll;
+import dev.parley.client.conversation.Markdown;
+import dev.parley.client.conversation.MessageView;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Writes users, chats and messages as Telegram does. The methods block. */
+final class TelegramJson {
+
+  /** Telegram drops older updates too. So a new program does not answer last week's questions. */
+  private static final Duration UPDATE_LIFETIME = Duration.ofDays(1);
+
+  private static final Pattern COMMAND =
+      Pattern.compile("(?<!\\S)/\\w{1,64}+(?:@\\w{1,64}+)?+(?![\\w/])");
+
+  private final ChatClient client;
+  private final Numbers numbers;
+  private final Secrets secrets;
+  private final InstantSource clock;
+
+  TelegramJson(ChatClient client, Numbers numbers, Secrets secrets, InstantSource clock) {
+    this.client = client;
+    this.numbers = numbers;
+    this.secrets = secrets;
+    this.clock = clock;
+  }
+
+  JsonObject me() {
+    return user(client.address()).put("username", username());
+  }
+
+  /** What people write behind a command that is for this bot alone: {@code /help@username}. */
+  private String username() {
+    String letters = nameOf(client.address()).replace(' ', '_').replaceAll("\\W", "");
+    return letters.isEmpty() ? "bot" : letters;
+  }
+
+  private JsonObject user(Address user) {
+    boolean isBot = !await(client.bots(List.of(user))).isEmpty();
+    return JsonObject.of("id", numbers.of(user), "is_bot", isBot, "first_name", nameOf(user));
+  }
+
+  private String nameOf(Address user) {
+    return await(client.names(List.of(user))).getOrDefault(user, Names.shortened(user.toString()));
+  }
+
+  /** It asks no node, so a dialog has no name. */
+  private JsonObject chat(Recipient chat) {
+    JsonObject json = JsonObject.of("id", numbers.of(chat));
+    return chat instanceof Recipient.Group group
+        ? json.put("type", "group")
+            .put("title", secrets.group(group.chat()).map(Secrets.Group::title).orElse(""))
+        : json.put("type", "private");
+  }
+
+  private JsonObject namedChat(Recipient chat) {
+    return chat instanceof Recipient.Peer peer
+        ? chat(chat).put("first_name", nameOf(peer.address()))
+        : chat(chat);
+  }
+
+  /** Libraries insist on fields that have no meaning here. */
+  JsonObject fullChat(Recipient chat) {
+    JsonObject gifts = new JsonObject();
+    Stream.of(
+            "unlimited_gifts",
+            "limited_gifts",
+            "unique_gifts",
+            "premium_subscription",
+            "gifts_from_channels")
+        .forEach(kind -> gifts.put(kind, false));
+    return namedChat(chat)
+        .put("accent_color_id", 0)
+        .put("max_reaction_count", 1)
+        .put("accepted_gift_types", gifts);
+  }
+
+  /**
+   * A message of the bot, which may still wait to be sent.
+   *
+   * @param file null if it has none
+   */
+  JsonObject sent(int number, Job job, Attachment file) {
+    JsonObject json = head(number, clock.instant(), chat(job.chat()), me());
+    return job.poll() != null
+        ? json.put("poll", poll(number, job.poll()))
+        : withContent(json, job.text().shown(), file, 0);
+  }
+
+  private static JsonObject head(int number, Instant time, JsonObject chat, JsonObject from) {
+    return JsonObject.of(
+        "message_id", number, "date", time.getEpochSecond(), "chat", chat, "from", from);
+  }
+
+  /** Empty if there is nothing to tell any longer, for example because the message was deleted. */
+  Optional<JsonObject> update(Updates.Update update) {
+    JsonObject json = JsonObject.of("update_id", update.id());
+    ChatMessage record = await(client.knownRecord(update.chat(), update.record())).orElse(null);
+    if (record == null || record.time().plus(UPDATE_LIFETIME).isBefore(clock.instant())) {
+      return Optional.empty();
+    } else if (record.content() instanceof Content.Edit edit) {
+      return text(update.chat(), edit.target())
+          .filter(edited -> edited.editedAt() != null)
+          .map(edited -> json.put("edited_message", withQuote(edited, 0)));
+    } else if (record.content() instanceof Content.Vote vote) {
+      return text(update.chat(), vote.target())
+          .filter(poll -> poll.own() && poll.poll() != null && poll.poll().allows(vote.options()))
+          .map(poll -> json.put("poll_answer", pollAnswer(poll, record.author(), vote)));
+    }
+    return Optional.of(record)
+        .filter(TelegramJson::isText)
+        .map(text -> json.put("message", withQuote(text, update.file())));
+  }
+
+  /** Empty unless this device has it, and people see it. */
+  Optional<ChatMessage> text(Recipient chat, Hash id) {
+    return await(client.knownRecord(chat, id)).filter(TelegramJson::isText);
+  }
+
+  private static boolean isText(ChatMessage message) {
+    return message.content() instanceof Content.Text
+        && message.view().state() == MessageView.State.SHOWN;
+  }
+
+  private JsonObject withQuote(ChatMessage message, int file) {
+    Optional<JsonObject> quoted =
+        Optional.ofNullable(message.quote())
+            .flatMap(quote -> text(message.chat(), quote.id()))
+            .map(original -> message(original, 0));
+    JsonObject json = message(message, file);
+    quoted.ifPresent(original -> json.put("reply_to_message", original));
+    return json;
+  }
+
+  private JsonObject message(ChatMessage message, int index) {
+    int number = numbers.of(message);
+    JsonObject from = message.own() ? me() : user(message.author());
+    JsonObject json = head(number, message.time(), namedChat(message.chat()), from);
+    if (message.editedAt() != null) {
+      json.put("edit_date", message.editedAt().getEpochSecond());
+    }
+    List<Attachment> files = message.files();
+    if (files.size() > 1) {
+      json.put("media_group_id", String.valueOf(number));
+    }
+    String words =
+        index > 0
+            ? ""
+            : Markdown.withLabels(message.text(), message.content().markup(), this::label);
+    return withContent(json, words, index < files.size() ? files.get(index) : null, index);
+  }
+
+  private String label(Mention mention) {
+    if (mention.isAll()) {
+      return "@all";
+    }
+    return '@' + (mention.user().equals(client.address()) ? username() : nameOf(mention.user()));
+  }
+
+  private static JsonObject withContent(JsonObject json, String words, Attachment file, int index) {
+    if (!words.isEmpty()) {
+      json.put(file == null ? "text" : "caption", words);
+    }
+    List<JsonObject> commands =
+        COMMAND
+            .matcher(words)
+            .results()
+            .map(
+                it ->
+                    JsonObject.of(
+                        "type", "bot_command", "offset", it.start(), "length", it.group().length()))
+            .toList();
+    if (!commands.isEmpty()) {
+      json.put(file == null ? "entities" : "caption_entities", new JsonArray(commands));
+    }
+    if (file == null) {
+      return json;
+    }
+    JsonObject described = file(json.getInteger("message_id") + "-" + index, file);
+    return file.width() > 0 && file.milliseconds() == 0
+        ? json.put(
+            "photo",
+            JsonArray.of(described.put("width", file.width()).put("height", file.height())))
+        : json.put("document", described.put("file_name", file.title()));
+  }
+
+  /**
+   * @param id the number of its message, a hyphen, and its index in that
+   */
+  static JsonObject file(String id, Attachment file) {
+    return JsonObject.of("file_id", id, "file_unique_id", id, "file_size", file.size());
+  }
+
+  /** A poll has the number of its message as its id, and an option its index. */
+  private static JsonObject poll(int number, Poll poll) {
+    JsonArray options = new JsonArray();
+    for (String option : poll.options()) {
+      options.add(
+          JsonObject.of(
+              "persistent_id", String.valueOf(options.size()), "text", option, "voter_count", 0));
+    }
+    return JsonObject.of(
+            "id", String.valueOf(number), "question", poll.question(), "options", options)
+        .put("type", "regular")
+        .put("total_voter_count", 0)
+        .put("is_closed", false)
+        .put("is_anonymous", false)
+        .put("members_only", false)
+        .put("allows_revoting", true)
+        .put("allows_multiple_answers", poll.several());
+  }
+
+  private JsonObject pollAnswer(ChatMessage poll, Address voter, Content.Vote vote) {
+    return JsonObject.of("poll_id", String.valueOf(numbers.of(poll)), "user", user(voter))
+        .put("option_ids", new JsonArray(vote.options()))
+        .put(
+            "option_persistent_ids",
+            new JsonArray(vote.options().stream().map(String::valueOf).toList()));
+  }
+}
