@@ -42,6 +42,28 @@ services:
     stop_grace_period: 60s
     restart: unless-stopped
 
+  # See docs/build/gateway.md. Other services reach it at http://bot:8081.
+  bot:
+    profiles: [bot]
+    build:
+      context: ..
+      dockerfile: conf/Dockerfile
+    command: >-
+      bot --key /data/bot.json --listen 0.0.0.0:8081 --quiet ${BOT_OPTIONS:-}
+    ports:
+      - "127.0.0.1:8081:8081"
+    volumes:
+      - bot-data:/data
+    # The check of the image is for a node.
+    healthcheck:
+      disable: true
+    read_only: true
+    tmpfs:
+      - /tmp:exec,mode=1777
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    restart: unless-stopped
+
   prometheus:
     profiles: [monitoring]
     image: prom/prometheus:v3.5.0
@@ -93,5 +115,6 @@ volumes:
   node-data:
   node-backups:
   node-cache:
+  bot-data:
   prometheus-data:
   grafana-data:
