@@ -312,6 +312,8 @@ export interface Person {
   readonly tag?: string;
   /** Absent for strangers and blocked people. */
   readonly picture?: PictureUrl;
+  /** It says that it is a program. */
+  readonly bot?: true;
   /** When the user has compared the safety number. */
   readonly verified?: Time;
   readonly blocked?: true;

@@ -1,5 +1,6 @@
 // Every screen of the interface, and how to get there from the sample's first page.
 import admin from './admin.mjs';
+import bots from './bots.mjs';
 import changes from './changes.mjs';
 import chat from './chat.mjs';
 import club from './club.mjs';
@@ -41,6 +42,7 @@ const AREAS = {
   failure,
   polls,
   pins,
+  bots,
 };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */

@@ -1,4 +1,4 @@
-/** The content of a user's identity blob: a public key, a name and a picture. */
+/** The content of a user's identity blob: a public key, a name, a picture and the mark of a bot. */
 import { concat, equal, fromUtf8, Malformed, Reader, uint, utf8 } from '../base/bytes';
 import { isUsable } from './e2ee/keys';
 import { isName } from './names';
@@ -9,6 +9,7 @@ const FORM = 3;
 const EARLIER_HEAD_BYTES = 36;
 const NAME = 1;
 const PICTURE = 2;
+const BOT = 3;
 const PUBLIC_KEY = 128;
 export const MAX_NAME_BYTES = 64;
 
@@ -91,6 +92,9 @@ export const pictureOf = (identity: Identity | undefined): Uint8Array | undefine
 
 /** The same identity with another picture; without one if it is empty. */
 export const withPicture = (identity: Identity, picture: Uint8Array): Identity => withItem(identity, PICTURE, picture);
+
+/** Whether the user says that it is a program. */
+export const isBot = (identity: Identity | undefined): boolean => !!identity?.items.some(item => item.type === BOT);
 
 function withItem(identity: Identity, type: number, value: Uint8Array): Identity {
   const others = identity.items.filter(item => item.type !== type);

@@ -6,7 +6,7 @@ import { Cache } from '../base/cache';
 import { keepValid } from '../base/pace';
 import { computedFor } from '../base/signals';
 import { DAY } from '../base/time';
-import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from '../protocol/identity';
+import { type Identity, isBot, keyOf, nameOf, parseIdentity, pictureOf } from '../protocol/identity';
 import { distinctTags, isMisleading, skeleton } from '../protocol/names';
 import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
@@ -149,6 +149,7 @@ export class People {
       ...(name && known?.nickname && { profileName: this.profileName(address) }),
       ...(picture && { picture }),
       ...(tag && { tag }),
+      ...(isBot(this.identity(address).value) && { bot: true }),
       // Somebody else may have a key that was replaced.
       ...(known?.checked && !known.succession && { verified: known.checked }),
       ...(known?.succession && { replaced: true }),

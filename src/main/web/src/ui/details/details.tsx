@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Chat } from '../../model';
+import { AddBotRow } from '../bots/add-bot';
 import { TimerRow } from '../changes/timer';
 import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
@@ -80,6 +81,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
             {role === 'admin' && !listed && <GroupLinkRow conversation={conversation} />}
             <TimerRow chat={chat} />
             <HistoryRow conversation={conversation} />
+            <AddBotRow conversation={conversation} />
           </Card>
         )}
         <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />

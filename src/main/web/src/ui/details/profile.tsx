@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Conversation, Person } from '../../model';
+import { Badge } from '../components/badge';
 import { FlagRow } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
@@ -59,10 +60,11 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
   );
 }
 
-/** A person's six flags. If somebody else has the same name, it says so. */
+/** A person's six flags. It also says if this is a bot, or if somebody else has the same name. */
 export function Flags({ person }: { person: Person }): JSX.Element {
   return (
     <>
+      {person.bot && <Badge look="tag">{t('person.bot')}</Badge>}
       <FlagRow address={person.address} />
       {person.tag && <small>{t('details.sameName', { tag: `#${person.tag}` })}</small>}
     </>

@@ -4,19 +4,23 @@ import { copyText } from '../shared/clipboard';
 import { t } from '../shared/texts';
 
 /** A link may come from anybody, and this text goes into a shell. */
-const quoted = (url: string): string => `'${url.replaceAll("'", '%27')}'`;
+export const quoted = (url: string): string => `'${url.replaceAll("'", '%27')}'`;
 
-/** The command with which a new node joins a network. */
-export function NodeCommand({ url }: { url: string }): JSX.Element {
-  const command = `parley node --join ${quoted(url)}`;
+/** A command for a shell, with a button that copies it. */
+export function Command({ text }: { text: string }): JSX.Element {
   return (
     <>
       <code class="inset" dir="ltr">
-        {command}
+        {text}
       </code>
-      <Button look="main" icon="copy" onClick={() => void copyText(command)}>
+      <Button look="main" icon="copy" onClick={() => void copyText(text)}>
         {t('join.server.copy')}
       </Button>
     </>
   );
+}
+
+/** The command with which a new node joins a network. */
+export function NodeCommand({ url }: { url: string }): JSX.Element {
+  return <Command text={`parley node --join ${quoted(url)}`} />;
 }

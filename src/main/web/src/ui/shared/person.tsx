@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Conversation, Person } from '../../model';
+import { Badge } from '../components/badge';
 import { FlagOf, FlagRow, NoteFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { t } from './texts';
@@ -22,7 +23,10 @@ const COLOURS = 8;
 /** A class that sets `--name-colour`. The same person always has the same one. */
 export const colourOf = ({ address }: Person): string => `colour-${parseInt(address.slice(-2), 16) % COLOURS}`;
 
-/** A person's name. People with the same name show their six flags. `marks` adds the shield of a verified person. */
+/**
+ * A person's name. People with the same name show their six flags, and a bot has a label. `marks` adds the shield of a
+ * verified person.
+ */
 export function Name({ person, marks }: { person: Person; marks?: boolean }): JSX.Element {
   return (
     <span class="person-name">
@@ -31,6 +35,11 @@ export function Name({ person, marks }: { person: Person; marks?: boolean }): JS
         <span class="lookalike" title={`#${person.tag}`}>
           <FlagRow address={person.address} size={10} />
           <span class="visually-hidden"> #{person.tag}</span>
+        </span>
+      )}
+      {person.bot && (
+        <span class="calm">
+          <Badge look="tag">{t('person.bot')}</Badge>
         </span>
       )}
       {marks && person.verified && (
