@@ -55,7 +55,7 @@ updates:
       rust: { patterns: ["*"] }
 
   - package-ecosystem: pip
-    directories: [/src/test/python]
+    directories: [/src/test/bots, /src/test/python]
     schedule: { interval: weekly }
     groups:
       python: { patterns: ["*"] }

@@ -17,7 +17,7 @@ const USAGE = 'usage: node src/test/web/run.mjs [--timeout=MINUTES] [--jobs=N] [
 const SUFFIX = /\.test\.(ts|mjs)$/;
 
 /** What only `.ci/all` runs. */
-const NIGHTLY = /^browser\/(firefox-webkit|large-video|devices\/(?!(failover|linking|push)$))/;
+const NIGHTLY = /^browser\/(bot-programs|firefox-webkit|large-video|devices\/(?!(failover|linking|push)$))/;
 
 /** The longest files start first, so that no core is idle at the end. */
 const FOLDERS = ['browser/devices', 'browser', 'engine', 'browser/interface', 'runner'];

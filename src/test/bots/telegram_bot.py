@@ -1,0 +1,46 @@
+"""A bot on python-telegram-bot, for bot-programs.test.mjs. Only its URLs differ from one for Telegram."""
+import os
+
+from telegram.ext import Application, CommandHandler, MessageHandler, PollAnswerHandler, filters
+
+API, TOKEN = os.environ["API"], os.environ["TOKEN"]
+NAME = "python-telegram-bot"
+DAYS = ["Saturday", "Sunday"]
+chats_of_polls = {}
+
+
+async def start(update, context):
+    chat = await context.bot.get_chat(update.effective_chat.id)
+    await update.message.reply_text(f"{NAME} is in {chat.title}")
+
+
+async def ask(update, context):
+    sent = await update.message.reply_poll(f"{NAME} asks", DAYS, is_anonymous=False)
+    chats_of_polls[sent.poll.id] = sent.chat_id
+
+
+async def count(update, context):
+    answer = update.poll_answer
+    text = f"{NAME} knows that {answer.user.first_name} chose {DAYS[answer.option_ids[0]]}"
+    await context.bot.send_message(chats_of_polls[answer.poll_id], text)
+
+
+async def shout(update, context):
+    document = update.message.document
+    content = await (await document.get_file()).download_as_bytearray()
+    await update.message.reply_document(bytes(content.upper()), filename=document.file_name, caption=f"{NAME} shouts")
+
+
+async def echo(update, context):
+    await update.message.reply_text(f"{NAME} heard {update.message.text}")
+
+
+application = Application.builder().token(TOKEN).base_url(API + "/bot").base_file_url(API + "/file/bot").build()
+application.add_handlers([
+    CommandHandler("start", start),
+    CommandHandler("poll", ask),
+    PollAnswerHandler(count),
+    MessageHandler(filters.Document.ALL, shout),
+    MessageHandler(filters.TEXT, echo),
+])
+application.run_polling()
