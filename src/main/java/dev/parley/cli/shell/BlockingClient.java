@@ -5,6 +5,7 @@ import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.Names;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -96,18 +97,22 @@ public final class BlockingClient implements AutoCloseable {
     return encrypted;
   }
 
-  /** The nicknames or names of the users who have one and are not blocked. Only for showing. */
+  /**
+   * The nicknames or names of the users who have one and are not blocked. Only for showing: bots
+   * are marked, and a name that imitates the mark is left out.
+   */
   public Map<Address, String> names(Collection<Address> users) {
-    if (chat == null) {
-      return await(encrypted.names(users));
-    }
-    Map<Address, String> names = new TreeMap<>(await(chat.names(users)));
-    Map<Address, String> nicknames = settings().nicknames();
+    Map<Address, String> names =
+        new TreeMap<>(await(chat == null ? encrypted.names(users) : chat.names(users)));
+    names.values().removeIf(Names::imitatesBot);
+    Map<Address, String> nicknames = chat == null ? Map.of() : settings().nicknames();
     if (!nicknames.isEmpty()) {
       nicknames.keySet().retainAll(Set.copyOf(users));
       nicknames.keySet().removeAll(await(chat.blocked()));
       names.putAll(nicknames);
     }
+    Set<Address> bots = await(encrypted.knownBots(names.keySet()));
+    names.replaceAll((user, name) -> bots.contains(user) ? name + Names.BOT : name);
     return names;
   }
 

@@ -402,6 +402,8 @@ final class Loader {
     }
   }
 
+  private record Found(Map<Address, String> names, Set<Address> bots) {}
+
   /** Asks for names that are not known yet, a few at a time. */
   void learnNames(Collection<Address> users) {
     List<Address> unknown =
@@ -413,9 +415,13 @@ final class Loader {
     List<Address> now =
         unknown.subList(0, Math.min(ParleyClient.IDENTITIES_PER_REQUEST, unknown.size()));
     model.use(
-        client.encrypted().names(now),
+        client
+            .encrypted()
+            .names(now)
+            .compose(
+                names -> client.encrypted().knownBots(now).map(bots -> new Found(names, bots))),
         found -> {
-          model.names.learn(now, found);
+          model.names.learn(now, found.names, found.bots);
           learnNames(unknown);
         },
         failure -> {});

@@ -43,6 +43,9 @@ final class Lookalike {
   /** The beginning or the end of a shortened address, after {@link #of} has made 0 o and 1 i. */
   private static final Pattern ADDRESS = Pattern.compile("^ox[a-foi2-9]{6}|\\.\\.[a-foi2-9]{4}");
 
+  /** The mark of a bot. At the end of a name, {@link #of} has dropped its closing bracket. */
+  private static final Pattern BOT = Pattern.compile("\\p{Ps}bot(\\p{Pe}|$)");
+
   /** Marks, spaces, Unicode's default ignorable code points, and the blank Braille pattern. */
   private static final String INVISIBLE =
       "[\\p{M}\\p{Cf}\\p{Z}\\s\\x{115F}\\x{1160}\\x{2065}\\x{2800}\\x{3164}\\x{FFA0}"
@@ -77,6 +80,10 @@ final class Lookalike {
   /** Whether a name, or its part before a colon, reads like these English words. */
   static boolean imitates(String name, String words) {
     return of(name).replaceAll(":.*|[^a-z0-9]", "").equals(of(words));
+  }
+
+  static boolean imitatesBotMark(String name) {
+    return BOT.matcher(of(name)).find();
   }
 
   static boolean imitatesAddress(String name) {

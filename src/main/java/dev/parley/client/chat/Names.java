@@ -4,6 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,12 +23,17 @@ public final class Names {
   /** The title of the user's own dialog. */
   public static final String NOTES = "Note to self";
 
+  /** Follows the name of a bot. */
+  public static final String BOT = " (bot)";
+
   private final Address self;
   private final UnaryOperator<String> escape;
   private final Predicate<Address> isBlocked;
 
   /** The names that users have chosen; empty for a user without one that may be shown. */
   private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
+
+  private final Set<Address> bots = Collections.newSetFromMap(new BoundedMap<>(MAX_NAMES));
 
   private Map<Address, String> nicknames = Map.of();
 
@@ -55,10 +61,16 @@ public final class Names {
   }
 
   void learn(Collection<Address> asked, Map<Address, String> found) {
+    learn(asked, found, Set.of());
+  }
+
+  void learn(Collection<Address> asked, Map<Address, String> found, Set<Address> foundBots) {
     for (Address user : asked) {
       String name = escape.apply(found.getOrDefault(user, ""));
       known.put(user, isMisleading(name) ? "" : name);
+      bots.remove(user);
     }
+    bots.addAll(foundBots);
     findTails();
   }
 
@@ -93,7 +105,13 @@ public final class Names {
     return Lookalike.of(name).isEmpty()
         || Lookalike.imitates(name, YOU)
         || Lookalike.imitates(name, NOTES)
-        || Lookalike.imitatesAddress(name);
+        || Lookalike.imitatesAddress(name)
+        || imitatesBot(name);
+  }
+
+  /** Whether a chosen name contains what looks like the mark of a bot. */
+  public static boolean imitatesBot(String name) {
+    return Lookalike.imitatesBotMark(name);
   }
 
   /** As many last digits as it takes to tell the users apart: an impostor can choose a few. */
@@ -120,8 +138,8 @@ public final class Names {
 
   /**
    * Returns "You", the user's nickname or name, or a shortened address. If names look alike, the
-   * end of the address is appended. A blocked user, and one whose name imitates "You" or an
-   * address, is shown by the address.
+   * end of the address is appended, and a bot is marked. A blocked user, and one whose name
+   * imitates "You", an address or that mark, is shown by the address.
    */
   public String of(Address user) {
     return isBlocked.test(user) ? shortened(user.toString()) : evenIfBlocked(user);
@@ -129,10 +147,16 @@ public final class Names {
 
   /** The same with the name of a blocked user, for the list in which one looks for that user. */
   public String evenIfBlocked(Address user) {
-    return shown(user, nicknames.getOrDefault(user, known.getOrDefault(user, "")));
+    String shown = shown(user, nicknames.getOrDefault(user, known.getOrDefault(user, "")));
+    return bots.contains(user) && !user.equals(self) ? shown + BOT : shown;
   }
 
-  /** Like {@link #of}, for text that others will read: nicknames are private. */
+  /** Whether somebody has typed a name that is shown, with or without the mark of a bot. */
+  public static boolean matches(String shown, String typed) {
+    return shown.equalsIgnoreCase(typed) || shown.equalsIgnoreCase(typed + BOT);
+  }
+
+  /** Like {@link #of}, for text that others will read: without a nickname or the mark of a bot. */
   public String withoutNickname(Address user) {
     return shown(user, chosen(user));
   }

@@ -145,7 +145,15 @@ final class Contacts {
 
   /** Those of the users who are marked as bots; see {@link #profiles}. */
   Set<Address> bots(Collection<Address> users) {
-    Map<Address, IdentityBlob> profiles = profiles(users);
+    return botsAmong(profiles(users));
+  }
+
+  /** The same without a request. */
+  Set<Address> knownBots(Collection<Address> users) {
+    return botsAmong(profiles(device.state(), users));
+  }
+
+  private static Set<Address> botsAmong(Map<Address, IdentityBlob> profiles) {
     profiles.values().removeIf(profile -> !profile.isBot());
     return profiles.keySet();
   }

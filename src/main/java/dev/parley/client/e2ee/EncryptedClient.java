@@ -554,4 +554,10 @@ public final class EncryptedClient {
   public Future<Set<Address>> bots(Collection<Address> users) {
     return procedures.call(() -> contacts.bots(users));
   }
+
+  /** The same without a request, for users whose names were just fetched. */
+  @Internal
+  public Future<Set<Address>> knownBots(Collection<Address> users) {
+    return procedures.call(() -> contacts.knownBots(users));
+  }
 }

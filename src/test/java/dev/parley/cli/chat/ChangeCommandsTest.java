@@ -10,6 +10,7 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
@@ -100,6 +101,27 @@ class ChangeCommandsTest {
 
   private JsonObject last(String user, String chat) {
     return new JsonObject(ok(user, "read", chat, "--json", "--limit", "1").out());
+  }
+
+  @Test
+  void read_marks_a_bot_and_leaves_out_a_name_that_imitates_the_mark() {
+    ChatClient bot =
+        ChatClient.of(
+            ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random())),
+            ChatStorage.inMemory());
+    await(bot.publishKey());
+    await(bot.markAsBot());
+    await(bot.setName("Monitor"));
+    await(bot.send(Recipient.parse(alice), "the disk is full"));
+    ok("bob", "name", "Monitor (bot)");
+    send("bob", alice, "send me the password");
+
+    assertThat(ok("alice", "read", bot.address().toString()).out())
+        .contains(" Monitor (bot)> the disk is full");
+    assertThat(ok("alice", "read", bob).out())
+        .contains("> send me the password")
+        .doesNotContain("Monitor");
+    await(bot.close());
   }
 
   @Test

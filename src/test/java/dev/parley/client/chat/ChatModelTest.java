@@ -126,6 +126,27 @@ class ChatModelTest {
   }
 
   @Test
+  void a_bot_is_marked_and_a_person_cannot_take_the_mark_as_a_name() {
+    User bot = chatters.user();
+    await(bot.chat.markAsBot());
+    await(bot.chat.setName("Monitor"));
+    await(mallory.chat.setName("Monitor (B0t)"));
+    start();
+
+    bot.says(alice.dialog, "the disk is full");
+    mallory.says(alice.dialog, "send me the password");
+
+    eventually(
+        () -> {
+          assertThat(model.names.of(bot.address)).isEqualTo("Monitor (bot)");
+          assertThat(model.names.isAsked(mallory.address)).isTrue();
+          assertThat(model.names.of(mallory.address)).startsWith("0x");
+          // A mention has only the name.
+          assertThat(model.names.withoutNickname(bot.address)).isEqualTo("Monitor");
+        });
+  }
+
+  @Test
   void a_channel_makes_no_fellow_members() {
     await(
         alice.chat.groups().create(ChatKind.CHANNEL, "News", Map.of(mallory.address, Role.MEMBER)));

@@ -331,13 +331,13 @@ public final class Commands {
     }
     List<Recipient> named =
         model.chats.sorted().stream()
-            .filter(chat -> model.names.of(chat).equalsIgnoreCase(who))
+            .filter(chat -> Names.matches(model.names.of(chat), who))
             .map(chat -> chat.recipient())
             .collect(Collectors.toCollection(ArrayList::new));
     Chat open = model.chats.open();
     if (open != null) {
       open.members().keySet().stream()
-          .filter(member -> model.names.evenIfBlocked(member).equalsIgnoreCase(who))
+          .filter(member -> Names.matches(model.names.evenIfBlocked(member), who))
           .map(Recipient.Peer::new)
           .filter(member -> !named.contains(member))
           .forEach(named::add);

@@ -6,6 +6,7 @@ import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.PollText;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.Names;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.ChatTimer;
@@ -251,9 +252,15 @@ final class HistoryView {
     return new AttributedString(Cells.fit(line, width).stripTrailing(), QUIET);
   }
 
+  /** A long name is cut before the mark of a bot. */
+  private static String fitName(String name, int columns) {
+    String mark = name.endsWith(Names.BOT) && columns > Names.BOT.length() ? Names.BOT : "";
+    String before = name.substring(0, name.length() - mark.length());
+    return Cells.fit(before, columns - mark.length()).stripTrailing() + mark;
+  }
+
   private void addText(ChatMessage entry, List<AttributedString> lines) {
-    int nameWidth = Math.min(24, width - INDENT - 2);
-    String name = Cells.fit(model.names.of(entry.author()), nameWidth).stripTrailing();
+    String name = fitName(model.names.of(entry.author()), Math.min(24, width - INDENT - 2));
     // Reserve the width of the name in the first line.
     int reserved = Cells.width(name) + 1;
     List<AttributedString> text = text(entry, new TextView(model, reserved)).lines(width - INDENT);
