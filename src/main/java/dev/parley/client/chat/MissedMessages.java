@@ -9,8 +9,10 @@ import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,8 +74,9 @@ final class MissedMessages {
   void note(LiveEvent event) {
     if (sinceMs == 0) {
       // A cursor has no time, but the program has stopped after the newest stored message.
-      long newest = isResumed ? history.newestStamp() : 0;
-      sinceMs = newest == 0 ? reader.nowMs() : Math.min(reader.nowMs(), Hlc.physicalMs(newest));
+      long newest = history.newestStamp();
+      long stoppedMs = newest == 0 ? firstListenedMs() : Hlc.physicalMs(newest);
+      sinceMs = isResumed ? Math.min(reader.nowMs(), stoppedMs) : reader.nowMs();
       arrival = history.lastArrival();
       firstArrival = arrival;
       isReplaying = isResumed;
@@ -87,6 +90,13 @@ final class MissedMessages {
     } else if (event instanceof LiveEvent.NewMessage && taken == resyncs.get() && next == null) {
       arrival = history.lastArrival();
     }
+  }
+
+  /** When this device has first listened to events. It notes that while it has no message. */
+  private long firstListenedMs() {
+    Bytes now = Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(reader.nowMs()).array());
+    Bytes first = reader.storage.document("listened").update(old -> old.isEmpty() ? now : old);
+    return ByteBuffer.wrap(first.view()).getLong();
   }
 
   /** Whether an earlier program has got a message, which now only comes back to a restored node. */
