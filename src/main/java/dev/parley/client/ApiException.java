@@ -88,7 +88,8 @@ public final class ApiException extends RuntimeException {
   }
 
   /** Whether the node would refuse the same request again. */
-  boolean isFinal() {
+  @Internal
+  public boolean isFinal() {
     return status / 100 == 4 && !code.isEmpty() && status != 408 && status != 429;
   }
 

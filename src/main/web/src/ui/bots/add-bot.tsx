@@ -38,6 +38,7 @@ function AddBotSheet({ conversation, onClose }: Props & { onClose: () => void })
   const network = useParley().network.value;
   return (
     <Sheet title={t('bot.add')} text={t('bot.reads')} onClose={onClose}>
+      <small>{t('bot.how')}</small>
       {network && network.role !== 'admin' ? (
         <WithApproval conversation={conversation} network={network} onClose={onClose} />
       ) : (

@@ -1,18 +1,17 @@
 package dev.parley.cli.bot;
 
 import dev.parley.base.Utf8;
+import io.netty.handler.codec.DecoderException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerFileUpload;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
 
 /**
  * The body of a request, in memory: the files of a bot never lie on a disk unencrypted. It belongs
@@ -35,15 +34,18 @@ final class Body {
   final Map<String, File> files = new HashMap<>();
 
   private final HttpServerRequest request;
-  private final Semaphore room;
+  private final Budget room;
+  private final String caller;
   private final Buffer content = Buffer.buffer();
   private final Promise<Body> complete = Promise.promise();
   private int bytes;
 
   /**
-   * @param room has a permit for each byte that bodies may still take
+   * @param room of bytes
+   * @param caller as the budget names it
    */
-  Body(HttpServerRequest request, Semaphore room) {
+  Body(HttpServerRequest request, Budget room, String caller) {
+    this.caller = caller;
     this.request = request;
     this.room = room;
   }
@@ -63,10 +65,16 @@ final class Body {
     } else if (request.response().closed()) {
       return Future.failedFuture(CallRefused.badRequest("the connection is closed"));
     } else if (isMultipart()) {
-      if (request.method() != HttpMethod.POST) {
-        return Future.failedFuture(CallRefused.badRequest("a form needs POST"));
+      if (!caller.equals(Budget.TOKEN)) {
+        return Future.failedFuture(
+            new CallRefused(415, "a webhook takes JSON or plain text, and no files"));
       }
-      request.setExpectMultipart(true).uploadHandler(this::readFile);
+      try {
+        request.setExpectMultipart(true).uploadHandler(this::readFile);
+      } catch (IllegalStateException | IllegalArgumentException | DecoderException e) {
+        return Future.failedFuture(
+            CallRefused.badRequest("a form needs POST, a boundary and a known charset"));
+      }
     }
     request
         .handler(this::add)
@@ -94,8 +102,8 @@ final class Body {
       return;
     } else if (bytes + piece.length() > limit) {
       refuse(tooLarge());
-    } else if (!room.tryAcquire(piece.length())) {
-      refuse(new CallRefused(429, "too many files arrive at the same time"));
+    } else if (!room.tryTake(caller, piece.length())) {
+      refuse(new CallRefused(429, "too many bytes arrive at the same time"));
     } else {
       bytes += piece.length();
       if (!isMultipart()) {
@@ -127,7 +135,7 @@ final class Body {
 
   /** Gives its room to other requests. */
   void release() {
-    room.release(bytes);
+    room.giveBack(caller, bytes);
     bytes = 0;
   }
 }

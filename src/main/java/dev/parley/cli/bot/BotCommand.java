@@ -148,7 +148,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     try (FileChannel lock = lock();
         BlockingClient client = BlockingClient.open(optionsFor(account), account.storage())) {
       Stored stored = stored();
-      new Setup(client.chat(), stored.root, err())
+      new Setup(client.chat(), stored.root, stored.secrets, err())
           .run(account, link.get(), name.get(), groups.get());
       serve(client, stored);
     }
@@ -179,7 +179,10 @@ public final class BotCommand extends Command implements Callable<Void> {
         FileChannel.open(besideKey(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (file.tryLock() == null) {
       file.close();
-      throw new Failure("another `parley bot` runs with the key file " + keyPath());
+      throw new Failure(
+          "another `parley bot` runs with the key file "
+              + keyPath()
+              + "; stop it first, or give a second bot another --key and --listen");
     }
     return file;
   }

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
@@ -15,8 +16,11 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +37,10 @@ final class Gateway extends VerticleBase {
   /** Of those whose body is read. Each has a thread. */
   static final int MAX_REQUESTS = 128;
 
+  /** Of those that have shown a secret, and of the others. A further one ends the oldest. */
+  static final int MAX_CONNECTIONS = 256;
+
+  private static final int MAX_FORM_FIELDS = 32;
   private static final int MAX_LINE_BYTES = 64 * 1024;
   private static final int IDLE_SECONDS = TelegramApi.MAX_POLL_SECONDS + 40;
   private static final int RETRY_SECONDS = 5;
@@ -52,8 +60,10 @@ final class Gateway extends VerticleBase {
   private final Secrets secrets;
   private final SendQueue queue;
   private final TelegramApi telegram;
-  private final Semaphore bodyBytes = new Semaphore(Body.MAX_HELD_BYTES);
-  private final Semaphore requests = new Semaphore(MAX_REQUESTS);
+  private final Budget bodyBytes = new Budget(Body.MAX_HELD_BYTES);
+  private final Budget requests = new Budget(MAX_REQUESTS);
+  private final Set<HttpConnection> strangers = new LinkedHashSet<>();
+  private final Set<HttpConnection> callers = new LinkedHashSet<>();
   private volatile int port;
 
   Gateway(
@@ -89,12 +99,29 @@ final class Gateway extends VerticleBase {
             .setHandle100ContinueAutomatically(true)
             .setIdleTimeout(IDLE_SECONDS)
             .setMaxInitialLineLength(MAX_LINE_BYTES)
+            .setMaxFormFields(MAX_FORM_FIELDS)
             .setMaxFormAttributeSize(Body.MAX_TEXT_BYTES);
     return vertx
         .createHttpServer(options)
+        .connectionHandler(this::connected)
         .requestHandler(router)
         .listen(listen.port(), listen.host())
         .onSuccess(server -> port = server.actualPort());
+  }
+
+  private void connected(HttpConnection connection) {
+    connection.closeHandler(
+        closed -> List.of(strangers, callers).forEach(all -> all.remove(connection)));
+    addNewest(strangers, connection);
+  }
+
+  private static void addNewest(Set<HttpConnection> all, HttpConnection connection) {
+    all.add(connection);
+    if (all.size() > MAX_CONNECTIONS) {
+      HttpConnection oldest = all.iterator().next();
+      all.remove(oldest);
+      oldest.close();
+    }
   }
 
   private Handler<RoutingContext> serving(Function<RoutingContext, Future<?>> route) {
@@ -120,9 +147,17 @@ final class Gateway extends VerticleBase {
   private Future<?> call(RoutingContext context) {
     String method = context.pathParam("method");
     String query = context.request().query();
-    return requireToken(context)
-        .compose(
-            proved -> withBody(context, body -> telegram.call(method, Parameters.of(query, body))))
+    Runnable check = tokenCheck(context);
+    Work<Object> call =
+        body -> {
+          Object result = telegram.call(method, Parameters.of(query, body));
+          if (method.equalsIgnoreCase("getUpdates")) {
+            // The token may have been replaced during the wait.
+            check.run();
+          }
+          return result;
+        };
+    return serve(context, Budget.TOKEN, check, call)
         .onSuccess(
             result -> answer(context.response(), JsonObject.of("ok", true, "result", result)));
   }
@@ -130,8 +165,7 @@ final class Gateway extends VerticleBase {
   private Future<?> download(RoutingContext context) {
     String id = context.pathParam("id");
     HttpServerResponse response = context.response();
-    return requireToken(context)
-        .compose(proved -> withBody(context, body -> telegram.download(id)))
+    return serve(context, Budget.TOKEN, tokenCheck(context), body -> telegram.download(id))
         .compose(
             download -> {
               long size = download.file().size();
@@ -143,15 +177,13 @@ final class Gateway extends VerticleBase {
             });
   }
 
-  private Future<?> requireToken(RoutingContext context) {
+  private Runnable tokenCheck(RoutingContext context) {
     String token = context.pathParam("token");
-    return vertx
-        .executeBlocking(() -> secrets.isToken(token), false)
-        .compose(
-            isRight ->
-                isRight
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(new CallRefused(401, "the token is wrong")));
+    return () -> {
+      if (!secrets.isToken(token)) {
+        throw new CallRefused(401, "the token is wrong");
+      }
+    };
   }
 
   private Future<?> hook(RoutingContext context) {
@@ -159,33 +191,57 @@ final class Gateway extends VerticleBase {
     if (context.request().method() != HttpMethod.POST) {
       return Future.failedFuture(new CallRefused(405, "a webhook takes only POST"));
     }
-    return vertx
-        .executeBlocking(() -> secrets.withHook(secret), false)
-        .map(found -> found.orElseThrow(() -> new CallRefused(404, "there is no such webhook")))
-        .compose(group -> withBody(context, body -> post(group, body)))
+    return serve(context, secret, () -> groupOf(secret), body -> post(groupOf(secret), body))
         .onSuccess(queued -> answer(context.response(), "ok"));
   }
 
+  private Secrets.Group groupOf(String hook) {
+    return secrets
+        .withHook(hook)
+        .orElseThrow(() -> new CallRefused(404, "there is no such webhook"));
+  }
+
   private int post(Secrets.Group group, Body body) {
-    if (body.isMultipart()) {
-      throw new CallRefused(415, "a webhook takes JSON or plain text, and no files");
-    }
     Text text = Webhook.textOf(body.text(), body.hasType("application/json"));
     return queue.add(Job.message(group.recipient(), text, 0));
   }
 
-  private <T> Future<T> withBody(RoutingContext context, Work<T> work) {
-    Body body = new Body(context.request(), bodyBytes);
-    return body.read()
-        .compose(read -> onOwnThread(() -> work.with(body)))
+  /**
+   * Reads the body of a request, and does its work.
+   *
+   * @param check throws if the secret is wrong. It runs before the body is read, and again after.
+   */
+  private <T> Future<T> serve(RoutingContext context, String caller, Runnable check, Work<T> work) {
+    HttpConnection connection = context.request().connection();
+    Body body = new Body(context.request(), bodyBytes, caller);
+    Callable<T> checkedWork =
+        () -> {
+          check.run();
+          return work.with(body);
+        };
+    return vertx
+        .executeBlocking(Executors.callable(check), false)
+        .compose(
+            proved -> {
+              if (strangers.remove(connection) || callers.remove(connection)) {
+                addNewest(callers, connection);
+              }
+              return body.read();
+            })
+        .compose(read -> onOwnThread(caller, checkedWork))
         .andThen(done -> body.release());
   }
 
-  private <T> Future<T> onOwnThread(Callable<T> work) {
-    if (!requests.tryAcquire()) {
+  private <T> Future<T> onOwnThread(String caller, Callable<T> work) {
+    if (!requests.tryTake(caller, 1)) {
       return Future.failedFuture(new CallRefused(429, "too many requests at the same time"));
     }
-    return client.encrypted().plain().procedures().spawn(work).andThen(done -> requests.release());
+    return client
+        .encrypted()
+        .plain()
+        .procedures()
+        .spawn(work)
+        .andThen(done -> requests.giveBack(caller, 1));
   }
 
   private void refuse(HttpServerRequest request, Throwable failure) {
@@ -214,11 +270,7 @@ final class Gateway extends VerticleBase {
   private void discardBody(HttpServerRequest request) {
     if (!request.isEnded()) {
       long timer = vertx.setTimer(LINGER_MS, late -> request.connection().close());
-      request
-          .setExpectMultipart(false)
-          .handler(null)
-          .endHandler(end -> vertx.cancelTimer(timer))
-          .resume();
+      request.handler(null).endHandler(end -> vertx.cancelTimer(timer)).resume();
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.parley.cli.bot;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +23,15 @@ import java.util.Optional;
 final class Parameters {
 
   private static final int MAX_FIELDS = 256;
+
+  /** Parsed JSON takes many times the memory of its text. */
+  private static final int MAX_TOKENS = 20_000;
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+          .build();
+
   private static final String ATTACHED = "attach://";
 
   private final JsonObject values;
@@ -71,9 +83,9 @@ final class Parameters {
 
   private static Object parse(String json, String what) {
     try {
-      return Json.decodeValue(json);
-    } catch (DecodeException e) {
-      throw CallRefused.badRequest(what + " is not valid JSON");
+      return JacksonCodec.fromParser(JSON.createParser(json), Object.class);
+    } catch (DecodeException | IOException e) {
+      throw CallRefused.badRequest(what + " is not valid JSON, or has too many parts");
     }
   }
 

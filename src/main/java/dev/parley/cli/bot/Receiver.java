@@ -14,6 +14,7 @@ import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.content.Content;
+import dev.parley.client.store.StorageException;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,7 @@ final class Receiver {
   /** Events that come again after a restart do no harm, so the cursor is saved only this often. */
   private static final Duration SAVE_EVERY = Duration.ofSeconds(10);
 
+  private static final long STORAGE_RETRY_MS = 30_000;
   private static final int PAGE = 100;
   private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
 
@@ -63,8 +65,22 @@ final class Receiver {
     return cursor;
   }
 
-  /** Returns whether the bot's groups may have changed. */
-  boolean take(ChatEvent event) {
+  /** Returns whether the bot's groups may have changed. It waits while the disk is full. */
+  boolean take(ChatEvent event) throws InterruptedException {
+    while (true) {
+      try {
+        return tryToTake(event);
+      } catch (StorageException e) {
+        if (!e.isTemporary()) {
+          throw e;
+        }
+        LOG.warn("No messages arrive; trying again: {}", e.getMessage());
+        Thread.sleep(STORAGE_RETRY_MS);
+      }
+    }
+  }
+
+  private boolean tryToTake(ChatEvent event) {
     noteCursor(event.cursor());
     if (event instanceof ChatEvent.Received it) {
       hear(it.message());
@@ -143,7 +159,7 @@ final class Receiver {
       details = await(client.group(group));
     } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
       if (ApiException.hasCode(e, "not_member")) {
-        secrets.noteRemoved(group);
+        noteRemoved(group);
       } else {
         LOG.warn("The group {} cannot be read: {}", group, Printable.of(e.getMessage()));
       }
@@ -152,7 +168,15 @@ final class Receiver {
     if (details.members().containsKey(client.address())) {
       secrets.noteMember(group, details.title());
     } else {
-      secrets.noteRemoved(group);
+      noteRemoved(group);
     }
+  }
+
+  private void noteRemoved(Hash group) {
+    secrets
+        .group(group)
+        .filter(Secrets.Group::isMember)
+        .ifPresent(left -> LOG.warn("The bot is no longer in {}", Printable.quoted(left.title())));
+    secrets.noteRemoved(group);
   }
 }

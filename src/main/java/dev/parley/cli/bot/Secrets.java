@@ -38,11 +38,13 @@ final class Secrets {
 
   private final Document token;
   private final Document groups;
+  private final Document chosen;
   private final long botNumber;
 
   Secrets(Document root, long botNumber) {
     this.token = root.child("token");
     this.groups = root.child("groups");
+    this.chosen = root.child("chosen");
     this.botNumber = botNumber;
     root.atomically(
         () -> {
@@ -83,6 +85,15 @@ final class Secrets {
         all ->
             all.computeIfPresent(
                 chat, (id, old) -> new Group(id, old.title, newSecret(), old.isMember)));
+  }
+
+  /** Notes that the bot's operator has named a chat, by a link or an option. */
+  void noteChosen(Recipient chat) {
+    chosen.child(chat).set(true);
+  }
+
+  boolean isChosen(Recipient chat) {
+    return !chosen.child(chat).text().isEmpty();
   }
 
   /** Notes that the bot is in a group, and its present title. */

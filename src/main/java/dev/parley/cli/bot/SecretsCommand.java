@@ -68,13 +68,18 @@ abstract class SecretsCommand extends Command implements Runnable {
     void run(Secrets secrets, SecretsPrinter printer) {
       String typed = group.get();
       List<Secrets.Group> found =
-          secrets.joined().stream()
-              .filter(one -> typed.equalsIgnoreCase(one.title()) || typed.endsWith(one.hook()))
-              .toList();
+          secrets
+              .withHook(typed.substring(typed.lastIndexOf('/') + 1))
+              .map(List::of)
+              .orElseGet(
+                  () ->
+                      secrets.joined().stream()
+                          .filter(one -> typed.equalsIgnoreCase(one.title()))
+                          .toList());
       if (found.size() != 1) {
         throw new Failure(
             found.isEmpty()
-                ? "the bot is in no such group; `parley bot show` lists its groups"
+                ? "the bot is in no such group; `parley bot --key FILE show` lists its groups"
                 : found.size() + " groups have this title: give the webhook of one of them");
       }
       secrets.replaceHook(found.get(0).chat());

@@ -56,6 +56,10 @@ final class SecretsPrinter {
     JsonObject line =
         JsonObject.of(
             "hook", url.text() + Gateway.pathOf(group), "chat_id", numbers.of(group.recipient()));
+    if (!secrets.isChosen(group.recipient())) {
+      // Any member can add the bot to a group with the title of another.
+      line.put("added_by", "others");
+    }
     print("", line.put("title", isJson ? group.title() : Printable.quoted(group.title())));
   }
 

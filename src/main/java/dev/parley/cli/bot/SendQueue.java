@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SendQueue implements AutoCloseable {
 
-  static final int MAX_JOBS = 1_000;
+  /** One chat may have half of each, so that it cannot silence the others. */
+  static final int MAX_JOBS = 2_000;
+
   static final int MAX_BYTES = 100_000_000;
 
   /**
@@ -117,11 +120,8 @@ final class SendQueue implements AutoCloseable {
   private synchronized Entry store(Job job, byte[] file) {
     List<Entry> waiting = lanes.values().stream().flatMap(lane -> lane.entries.stream()).toList();
     int bytes = job.text().bytes().length + file.length;
-    if (waiting.size() >= MAX_JOBS
-        || waiting.stream().mapToInt(Entry::bytes).sum() + bytes > MAX_BYTES) {
-      throw new CallRefused(
-          429, "the queue is full: " + waiting.size() + " messages wait to be sent");
-    }
+    requireRoom(waiting, bytes, 1);
+    requireRoom(lanes.getOrDefault(job.chat(), new Lane()).entries, bytes, 2);
     int number =
         index
             .storage()
@@ -134,6 +134,17 @@ final class SendQueue implements AutoCloseable {
                   return next;
                 });
     return enqueue(job.chat(), number, bytes);
+  }
+
+  /**
+   * @param parts the entries may take one of so many parts of the queue
+   */
+  private static void requireRoom(Collection<Entry> waiting, int bytes, int parts) {
+    if (waiting.size() >= MAX_JOBS / parts
+        || waiting.stream().mapToInt(Entry::bytes).sum() + bytes > MAX_BYTES / parts) {
+      throw new CallRefused(
+          429, "the queue is full: " + waiting.size() + " messages wait to be sent");
+    }
   }
 
   private synchronized Entry enqueue(Recipient chat, int number, int bytes) {
@@ -229,6 +240,9 @@ final class SendQueue implements AutoCloseable {
   private synchronized void advance(Recipient chat) {
     Lane lane = lanes.get(chat);
     lane.entries.remove();
+    if (lane.failures > 0) {
+      LOG.warn("The messages for {} no longer wait", chat);
+    }
     lane.failures = 0;
     Entry next = lane.entries.peek();
     if (next == null) {

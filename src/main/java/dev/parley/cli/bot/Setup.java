@@ -2,8 +2,10 @@ package dev.parley.cli.bot;
 
 import static dev.parley.client.Procedures.await;
 
+import dev.parley.base.Malformed;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.shell.Printable;
+import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.chat.Account;
 import dev.parley.client.chat.ChatClient;
@@ -27,9 +29,11 @@ final class Setup {
 
   private final ChatClient client;
   private final Document done;
+  private final Secrets secrets;
   private final PrintWriter err;
 
-  Setup(ChatClient client, Document root, PrintWriter err) {
+  Setup(ChatClient client, Document root, Secrets secrets, PrintWriter err) {
+    this.secrets = secrets;
     this.client = client;
     this.done = root.child("setup");
     this.err = err;
@@ -69,7 +73,7 @@ final class Setup {
 
   private void join(Account account, JoinLink link) throws IOException {
     try {
-      await(client.join(link));
+      await(client.join(link)).ifPresent(secrets::noteChosen);
     } catch (LinkRefusedException refused) {
       // A start that was interrupted may have used the link up.
       boolean isAdmitted = await(client.network().isWaiting().map(true).otherwise(false));
@@ -104,7 +108,15 @@ final class Setup {
   }
 
   private void joinListed(String title) {
-    GroupListing group = ListedGroupText.find(await(client.network().listedGroups()), title);
+    List<GroupListing> all = await(client.network().listedGroups());
+    GroupListing group;
+    try {
+      group = ListedGroupText.find(all, title);
+    } catch (Malformed e) {
+      ListedGroupText.byTitle(all).forEach(one -> err.println(ListedGroupText.line(one)));
+      throw e;
+    }
+    secrets.noteChosen(new Recipient.Group(group.chat()));
     if (group.state() != GroupListing.State.MEMBER) {
       await(client.network().joinListed(group.chat()));
     }

@@ -12,6 +12,7 @@ import dev.parley.client.files.FileUpload;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class TelegramApi {
   static final int MAX_POLL_SECONDS = 50;
 
   private static final int MAX_UPDATES_AT_ONCE = 100;
+  private static final int MAX_ANSWER_CHARS = 500_000;
   private static final Pattern FILE_ID = Pattern.compile("(\\d{1,10})-(\\d{1,2})");
 
   private final ChatClient client;
@@ -69,9 +71,10 @@ final class TelegramApi {
       case "editmessagetext" -> editMessageText(given);
       case "deletemessage" -> change(Job.Kind.DELETE, given, "");
       case "setmessagereaction" -> setMessageReaction(given);
-      case "deletewebhook" -> deleteWebhook(given);
+      case "deletewebhook", "setwebhook" -> deleteWebhook(given);
       case "setmycommands" -> true;
-      default -> throw new CallRefused(404, "Parley does not have this method. " + Gateway.GUIDE);
+      default ->
+          throw new CallRefused(404, "Parley does not have " + method + ". " + Gateway.GUIDE);
     };
   }
 
@@ -85,11 +88,7 @@ final class TelegramApi {
     updates.confirmBefore(given.number("offset", 0));
     while (true) {
       List<Updates.Update> next = updates.await(limit, deadline);
-      List<JsonObject> told =
-          next.stream()
-              .flatMap(update -> json.update(update).stream())
-              .filter(update -> kinds.isEmpty() || kinds.stream().anyMatch(update::containsKey))
-              .toList();
+      List<JsonObject> told = describe(next, kinds);
       if (next.isEmpty() || !told.isEmpty()) {
         return new JsonArray(told);
       }
@@ -98,8 +97,25 @@ final class TelegramApi {
     }
   }
 
+  /** The first updates of the wanted kinds, until the answer is large. */
+  private List<JsonObject> describe(List<Updates.Update> next, List<String> kinds) {
+    List<JsonObject> told = new ArrayList<>();
+    int chars = 0;
+    for (int i = 0; i < next.size() && chars < MAX_ANSWER_CHARS; i++) {
+      JsonObject update = json.update(next.get(i)).orElse(null);
+      if (update != null && (kinds.isEmpty() || kinds.stream().anyMatch(update::containsKey))) {
+        told.add(update);
+        chars += update.encode().length();
+      }
+    }
+    return told;
+  }
+
+  /** Some libraries remove a webhook by setting an empty one. */
   private boolean deleteWebhook(Parameters given) {
-    if (given.flag("drop_pending_updates")) {
+    if (!given.text("url").isEmpty()) {
+      throw CallRefused.badRequest("updates come only by getUpdates");
+    } else if (given.flag("drop_pending_updates")) {
       updates.confirmAll();
     }
     return true;

@@ -30,6 +30,7 @@ final class TelegramJson {
   /** Telegram drops older updates too. So a new program does not answer last week's questions. */
   private static final Duration UPDATE_LIFETIME = Duration.ofDays(1);
 
+  private static final int MAX_ENTITIES = 100;
   private static final Pattern COMMAND =
       Pattern.compile("(?<!\\S)/\\w{1,64}+(?:@\\w{1,64}+)?+(?![\\w/])");
 
@@ -120,7 +121,7 @@ final class TelegramJson {
       return Optional.empty();
     } else if (record.content() instanceof Content.Edit edit) {
       return text(update.chat(), edit.target())
-          .filter(edited -> edited.editedAt() != null)
+          .filter(edited -> edited.editedAt() != null && edited.author().equals(record.author()))
           .map(edited -> json.put("edited_message", withQuote(edited, 0)));
     } else if (record.content() instanceof Content.Vote vote) {
       return text(update.chat(), vote.target())
@@ -185,6 +186,7 @@ final class TelegramJson {
         COMMAND
             .matcher(words)
             .results()
+            .limit(MAX_ENTITIES)
             .map(
                 it ->
                     JsonObject.of(

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 final class Webhook {
 
   private static final String FORM_FIELD = "payload=";
+  private static final Pattern JSON_START = Pattern.compile("\\s*+\\{\\s*+[\"}]");
 
   /** Slack's {@code <url|words>}, {@code <!channel>} and {@code <@user>}. */
   private static final Pattern SLACK_LINK =
@@ -33,7 +34,7 @@ final class Webhook {
     Text text;
     if (body.startsWith(FORM_FIELD)) {
       text = flatten(Parameters.parseObject(payloadOf(body)));
-    } else if (isCalledJson || body.stripLeading().startsWith("{")) {
+    } else if (isCalledJson || JSON_START.matcher(body).lookingAt()) {
       text = flatten(Parameters.parseObject(body));
     } else {
       text = Text.plain(body.strip());

@@ -7,7 +7,6 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
-import dev.parley.client.Retries;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedAnswerException;
@@ -61,8 +60,8 @@ public final class ResumableSender {
   /** Whether the reason for which a message was not sent may pass, so that it should wait. */
   public boolean mayPass(Recipient to, Throwable failure) {
     if (failure instanceof ApiException refusal) {
-      return Retries.isTemporary(refusal)
-          || Set.of("stale_timestamp", "moved_on", "disk_low").contains(refusal.code())
+      return !refusal.isFinal()
+          || Set.of("stale_timestamp", "moved_on").contains(refusal.code())
           || client.reader().sync.isLostJoin(to, refusal);
     }
     return failure instanceof UnconfirmedException

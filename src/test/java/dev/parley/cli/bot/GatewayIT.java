@@ -34,10 +34,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code parley bot} in a private network, as its programs and its people see it. */
+@Tag("slow")
 class GatewayIT {
 
   @TempDir private Path directory;
@@ -198,6 +200,9 @@ class GatewayIT {
     bot.call("deleteMessage", "chat_id", chat, "message_id", sent.getValue("message_id"));
     await().until(() -> read(ada).stream().noneMatch(one -> one.text().equals("Hello")));
 
+    write(Outgoing.of("/a ".repeat(1_000)));
+    assertThat(bot.nextUpdate().getJsonObject("message").getJsonArray("entities")).hasSize(100);
+
     Object person = heard.getJsonObject("from").getValue("id");
     bot.call("sendMessage", "chat_id", person, "text", "between us");
     Recipient dialog = new Recipient.Peer(answer.author());
@@ -243,6 +248,10 @@ class GatewayIT {
         request(send, "parse_mode=HTML&text=<script>x</script>"), 400, "can't parse entities");
     assertRefused(request(bot.url("sendMessage?chat_id=5&text=x"), null), 400, "chat not found");
 
+    assertRefused(request(hook, part, form), 415, "no files");
+    assertRefused(request(sendFile, part, form[0], form[1] + "; charset=no"), 400, "charset");
+    assertRefused(
+        request(hook, "{\"blocks\": [" + "{},".repeat(20_000) + "{}]}"), 400, "too many parts");
     assertThat(request(hook, "still here").body()).isEqualTo("ok");
     Address address = seen("still here").author();
     assertThat(read(ada)).hasSize(1);
@@ -322,6 +331,9 @@ class GatewayIT {
     assertThat(waiting.output()).isEmpty();
     await(ada.network().approve(address));
     waiting.hook("Alerts");
+    await(ada.groups().create(ChatKind.GROUP, "Alerts", Map.of(address, Role.MEMBER)));
+    await().until(() -> waiting.output().contains("added_by=others title=\"Alerts\""));
+    assertThat(waiting.output()).containsOnlyOnce("added_by");
 
     request(speaker.hook("Alerts"), "of a bot");
     seen("of a bot");

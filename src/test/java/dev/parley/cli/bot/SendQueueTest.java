@@ -140,10 +140,10 @@ class SendQueueTest {
   }
 
   @Test
-  void a_full_queue_says_so_also_after_a_restart() {
+  void a_chat_whose_half_of_the_queue_is_full_is_told_so_also_after_a_restart() {
     run(
         nowhere(),
-        queue -> IntStream.range(0, SendQueue.MAX_JOBS).forEach(i -> queue.add(text("" + i))));
+        queue -> IntStream.range(0, SendQueue.MAX_JOBS / 2).forEach(i -> queue.add(text("" + i))));
 
     run(
         nowhere(),
@@ -152,6 +152,20 @@ class SendQueueTest {
                 .isInstanceOfSatisfying(
                     CallRefused.class, it -> assertThat(it.status).isEqualTo(429))
                 .hasMessageContaining("the queue is full"));
+  }
+
+  @Test
+  void the_error_page_of_a_proxy_drops_nothing() {
+    int port =
+        await(
+                vertx
+                    .createHttpServer()
+                    .requestHandler(it -> it.response().setStatusCode(403).end("<h1>No</h1>"))
+                    .listen(0, "127.0.0.1"))
+            .actualPort();
+    run(URI.create("http://127.0.0.1:" + port), queue -> queue.add(text("kept")));
+
+    assertThat(readAfterRestart()).map(ChatMessage::text).containsExactly("kept", "end");
   }
 
   @Test

@@ -50,6 +50,7 @@ class TextFormatsTest {
           hook => Backup *done* & 100% => Backup *done* & 100% => false
           hook => {"text": "*Down*: <https://a.example|api> <!channel> &lt;5"} => *Down*: api (https://a.example) @channel <5 => true
           hook => {"text": "**Up** [log](https://a.example)"} => **Up** log (https://a.example) => true
+          hook => {job=db} is down => {job=db} is down => false
           hook => payload=%7B%22text%22%3A%22a+b%22%7D => a b => false
           hook => payload={"text": "1+1 & 100%"} => 1+1 & 100% => false
           hook => {"attachments": [{"title": "Fire", "text": "hot", "fallback": "no", "fields": [{"title": "Heat", "value": 9}]}]} => *Fire*¶hot¶Heat: 9 => true
