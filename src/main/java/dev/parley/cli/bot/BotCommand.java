@@ -208,12 +208,13 @@ public final class BotCommand extends Command implements Callable<Void> {
     InstantSource clock = InstantSource.system();
     Updates updates = new Updates(stored.root);
     Receiver receiver = new Receiver(chat, stored.root, stored.secrets, updates, clock);
+    BlockingEvents events = client.events(receiver.cursor());
+    // From the first event on, nothing that people write is missed. It comes before the queue
+    // starts, since the stream takes the newest stored message for the time at which it stopped.
+    receiver.take(events.next());
     try (SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
-        BlockingEvents events = client.events(receiver.cursor());
         // All that was accepted is on the disk, so there is nothing to wait for.
         ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
-      // From the first event on, nothing that people write is missed.
-      receiver.take(events.next());
       TelegramJson objects = new TelegramJson(chat, stored.numbers, stored.secrets, clock);
       TelegramApi telegram =
           new TelegramApi(chat, stored.numbers, stored.secrets, queue, updates, objects);

@@ -159,10 +159,10 @@ final class ChatFeed {
 
   private List<ChatEvent> convert(LiveEvent event) {
     await(client.note(event));
+    missed.note(event);
     if (event instanceof LiveEvent.Interrupted) {
       return List.of(new ChatEvent.Other(event));
     }
-    missed.note(event);
     await(devices.note(event));
     boolean isHidden = isHidden(event, reader.blocking());
     store(event, isHidden);
