@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -136,6 +137,20 @@ class ChatClientTest {
                         read ->
                             read.text().equals("You said: bye") && read.quote().id().equals(last)));
     assertThat(seen).extracting(ChatMessage::text).containsOnly("hi", "bye");
+  }
+
+  @Test
+  void a_device_without_messages_hears_what_it_has_missed_although_its_cursor_is_unknown()
+      throws InterruptedException {
+    String cursor = new Events(bob.chat).ready.cursor();
+    await(bob.chat.close());
+    alice.says(bob.dialog, "anybody there?");
+    String unknown = cursor.replaceFirst("-\\p{XDigit}{8}", "-00000000");
+
+    Events events = new Events(bob.start(bob.storage), unknown);
+
+    assertThat(((ChatEvent.Other) events.ready).event()).isInstanceOf(LiveEvent.Resync.class);
+    assertThat(events.nextMessage().text()).isEqualTo("anybody there?");
   }
 
   @Test
