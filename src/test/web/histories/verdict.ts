@@ -258,8 +258,9 @@ class RoomVerdict {
       !this.room.changes.some(one => one.person === device.person && one.time > text.time - MINUTE);
     const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
     const lastText = last && record.texts.get(nameIn(last) ?? '');
+    // Of a poll, the question is compared: the page's preview has a symbol in place of the options.
     const [shown, previewed] = [last, row.last].map(
-      one => one?.content.type === 'text' && one.content.text.replaceAll('\n', ' '),
+      one => one?.content.type === 'text' && one.content.text.replace(/^📊 |\s1\. .*/su, ''),
     );
     const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
     if (shown !== previewed && (previewed || mustBePreviewed) && !(lastText && this.promised.hasDisappeared(lastText)))
