@@ -113,7 +113,9 @@ describe('a device', () => {
     await chat.send({ text: 'here' });
     await until(() => texts(other.opened.value!).includes('here'), 'the message in the other tab');
     await until(() => other.opened.value!.messages.value[0]!.delivery?.state === 'sent', 'its state');
-    assert.deepEqual(texts(await dialog(ben, tab)), ['here']);
+    const atBen = await dialog(ben, tab);
+    await until(() => texts(atBen).length > 0, 'the message at Ben');
+    assert.deepEqual(texts(atBen), ['here']);
   });
 
   test('with a passphrase stores nothing that can be read without it', async () => {
