@@ -27,7 +27,7 @@ test('a language of another region is better than English, and Arabic is written
   }));
 
 test('in Arabic, the time beside a Latin text begins on the right, and a Latin title is cut at its end', () =>
-  visit('', { locale: 'ar', viewport: { width: 280, height: 600 } }, async page => {
+  visit('', { locale: 'ar', reducedMotion: 'reduce', viewport: { width: 280, height: 600 } }, async page => {
     await page.locator('html[dir="rtl"]').waitFor();
     await chat('Harbour crew')(page);
     /** The left edges of the first and the last character of an element's text. */
