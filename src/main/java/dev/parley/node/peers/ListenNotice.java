@@ -25,6 +25,12 @@ record ListenNotice(Level level, String text) {
               + " list their peer ids in p2p.allow_peers; to let in any node, set p2p.websocket to"
               + " \"on\". See /docs/run/network#through-the-http-port");
 
+  private static final ListenNotice NO_PORT_NEEDED =
+      new ListenNotice(
+          Level.INFO,
+          "this node needs no open port: it connects to the other nodes of its network. One of"
+              + " them needs a domain or http.url; see /docs/run/network#a-node-at-home");
+
   static ListenNotice of(NetworkOptions options, Access access, WebSocketAccess webSocket) {
     List<String> outside = new ArrayList<>();
     if (webSocket == WebSocketAccess.EXPOSED) {
@@ -36,9 +42,13 @@ record ListenNotice(Level level, String text) {
         return ofDialling(options);
       }
       ListenNotice notice = ofLoopback(options);
-      return webSocket == WebSocketAccess.WITHHELD && notice.level == Level.INFO
-          ? WITHHELD
-          : notice;
+      if (notice.level != Level.INFO) {
+        return notice;
+      }
+      if (access == Access.PRIVATE) {
+        return NO_PORT_NEEDED;
+      }
+      return webSocket == WebSocketAccess.WITHHELD ? WITHHELD : notice;
     }
     String where = String.join(", ", outside);
     if (access == Access.OPEN && options.rules().allowedPeers().isEmpty()) {

@@ -57,6 +57,23 @@ class ListenNoticeTest {
   }
 
   @Test
+  void a_node_at_home_is_not_told_to_open_a_port() {
+    ListenNotice notice =
+        ListenNotice.of(options(Map.of()), Access.PRIVATE, WebSocketAccess.LOOPBACK);
+
+    assertThat(notice.level()).isEqualTo(Level.INFO);
+    assertThat(notice.text()).contains("needs no open port").doesNotContain("4001", "p2p.listen");
+  }
+
+  @Test
+  void a_private_node_that_announces_a_closed_port_gets_a_warning() {
+    NetworkOptions options = options(Map.of("p2p.announce", "/dns4/node.example.org/tcp/4001"));
+
+    assertThat(ListenNotice.of(options, Access.PRIVATE, WebSocketAccess.LOOPBACK).level())
+        .isEqualTo(Level.WARN);
+  }
+
+  @Test
   void by_default_only_this_machine_can_connect_and_the_log_says_how_to_change_that() {
     for (NetworkOptions options : List.of(NetworkOptions.DEFAULT, options(Map.of()))) {
       assertThat(options.listen()).containsExactly(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001"));
