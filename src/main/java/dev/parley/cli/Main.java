@@ -24,7 +24,7 @@ public final class Main {
     }
     int code;
     try {
-      code = run(args.length == 0 ? new String[] {"node"} : args);
+      code = run(args);
     } catch (StandardOutput.Broken e) {
       code = FailureHandler.outputFailed(e);
     } catch (Throwable error) {

@@ -29,20 +29,49 @@ import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code parley}: the list of commands, and the options that all of them have. */
-final class RootCommand extends Command {
+final class RootCommand extends Command implements Runnable {
+
+  /** It fits on one screen, and so has shorter texts than the commands themselves. */
+  private static final String HELP =
+      """
+      Usage: parley COMMAND [OPTION]...
+
+      Chat:
+        chat              Send and read messages in this terminal.
+        key               Create your key file, or import or export it.
+        web               Chat in your browser, through somebody else's server.
+        bot               Run a bot for programs made for Telegram or Slack.
+
+      Run:
+        node              Run a node.
+        doctor            Check whether the node is healthy, and say what to do.
+        network           Invite and manage the people and nodes of your network.
+        backup            Make a backup of the node, also while it runs.
+        restore           Restore a backup, or list or check backups.
+
+      Advanced:
+        stats, verify     Show or check what a node holds.
+        repair, compact   Rebuild a damaged database, or free disk space.
+        export, import    Write all records as JSON lines, or read them.
+        listen, connect   Chat directly with one person, without a node.
+        demos, bench, docs, completion, version
+
+      `parley COMMAND --help` explains a command.
+      """;
 
   private final Argument<Boolean> verbose;
 
   private RootCommand() {
     super("A peer-to-peer messenger node, and the tools around it.");
     spec().name("parley").versionProvider(new Version());
-    spec().usageMessage().footer("", "Without a command: the same as `parley node`.");
+    spec().usageMessage().sectionKeys(List.of("all")).sectionMap(Map.of("all", help -> HELP));
     flag(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help and exit."))
         .inherited();
     flag(OptionSpec.builder("--version")
@@ -75,6 +104,12 @@ final class RootCommand extends Command {
     subcommand("docs", DocsCommand::new);
     subcommand("completion", CompletionCommand::new);
     subcommand("version", VersionCommand::new);
+  }
+
+  /** Without a command. */
+  @Override
+  public void run() {
+    spec().commandLine().usage(out());
   }
 
   /** Builds the command line with the commands that {@code words} name. */

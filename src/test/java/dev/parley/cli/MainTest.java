@@ -6,6 +6,7 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.cli.shell.Terminal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,39 @@ class MainTest {
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.out()).isEmpty();
     assertThat(wrong.err()).hasLineCount(1).contains("--no-such-flag", "--help");
+  }
+
+  @Test
+  void the_help_lists_each_command_once_in_groups_on_one_screen() {
+    Result help = new Shell().run("--help");
+    List<String> listed =
+        help.lines().stream()
+            .filter(line -> line.startsWith("  "))
+            .flatMap(line -> Stream.of(line.strip().split("  ")[0].split(", ")))
+            .toList();
+
+    assertThat(listed)
+        .containsExactlyInAnyOrderElementsOf(
+            RootCommand.commandLine(Terminal.system()).getSubcommands().keySet());
+    assertThat(help.lines())
+        .containsSubsequence("Chat:", "Run:", "Advanced:")
+        .hasSizeLessThanOrEqualTo(24)
+        .allMatch(line -> line.length() < 80);
+  }
+
+  @Test
+  void a_command_has_its_own_help() {
+    assertThat(new Shell().run("backup", "--help").out())
+        .startsWith("Usage: parley backup")
+        .contains("--keep");
+  }
+
+  @Test
+  void an_unknown_command_is_a_usage_error() {
+    Result wrong = new Shell().run("bakup");
+    assertThat(wrong.code()).isEqualTo(2);
+    assertThat(wrong.out()).isEmpty();
+    assertThat(wrong.err()).hasLineCount(1).contains("did you mean backup?");
   }
 
   @Test
