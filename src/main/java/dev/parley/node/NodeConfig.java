@@ -16,6 +16,7 @@ import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreOptions;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.DatabindCodec;
@@ -42,14 +43,20 @@ import java.util.regex.Pattern;
  * @param cluster how its Vert.x joins a cluster; empty if it does not
  * @param logLevel the level of all loggers
  * @param jsonLog whether log lines are JSON objects
+ * @param ignored the settings that may have no effect
  */
 public record NodeConfig(
-    ParleyOptions options, Optional<ClusterOptions> cluster, String logLevel, boolean jsonLog) {
+    ParleyOptions options,
+    Optional<ClusterOptions> cluster,
+    String logLevel,
+    boolean jsonLog,
+    List<IgnoredSettings> ignored) {
 
   /** Read if it exists and no other file is given. */
   public static final Path DEFAULT_FILE = Path.of("conf", "node.toml");
 
   private static final String VARIABLE = "PARLEY_";
+  private static final String FILE_VARIABLE = VARIABLE + "CONFIG";
   private static final long MIB = 1 << 20;
   private static final long MAX_FILE_BYTES = MIB;
   private static final Pattern HOST_NAME = Pattern.compile("(?i)([a-z0-9-]+\\.)+[a-z][a-z0-9-]*");
@@ -67,7 +74,8 @@ public record NodeConfig(
   /**
    * Reads the settings.
    *
-   * @param file a TOML file, null for {@link #DEFAULT_FILE} if there is one
+   * @param file a TOML file, null for that of {@code PARLEY_CONFIG}, or else {@link #DEFAULT_FILE}
+   *     if there is one
    * @param environment environment variables; only {@code PARLEY_…} are used
    * @param flags values by the name of the setting, such as {@code http.port}
    * @throws InvalidSetting for the first invalid setting
@@ -77,13 +85,32 @@ public record NodeConfig(
     Settings settings = new Settings();
     // The first pass collects the names of all settings.
     read(settings);
-    if (file != null || Files.exists(DEFAULT_FILE)) {
-      readFile(file == null ? DEFAULT_FILE : file, settings);
-      settings.refuseUnknown();
-    }
+    readFile(file == null ? file(environment) : file, settings);
     readEnvironment(environment, settings);
     flags.forEach((name, value) -> settings.put(name, value, "flag"));
     return read(settings);
+  }
+
+  /** The lines for the log about the settings that a node with this access ignores. */
+  public List<String> ignoredAt(Access access) {
+    return ignored.stream()
+        .filter(one -> one.at().contains(access))
+        .map(IgnoredSettings::text)
+        .toList();
+  }
+
+  /** The file to read unless a flag names one; null if there is none. */
+  static Path file(Map<String, String> environment) {
+    String named = environment.getOrDefault(FILE_VARIABLE, "");
+    if (!named.isEmpty()) {
+      return Path.of(named);
+    }
+    return Files.exists(DEFAULT_FILE) ? DEFAULT_FILE : null;
+  }
+
+  /** The environment variable of a setting. */
+  static String variable(String name) {
+    return VARIABLE + name.replace('.', '_').toUpperCase(Locale.ROOT);
   }
 
   /** See {@link ParleyOptions#fromJson}. */
@@ -104,7 +131,11 @@ public record NodeConfig(
     return options(settings);
   }
 
-  private static void readFile(Path file, Settings settings) {
+  /** Does nothing if the file is null. */
+  static void readFile(Path file, Settings settings) {
+    if (file == null) {
+      return;
+    }
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
         throw new InvalidSetting(file + " is too large for a file of settings");
@@ -121,6 +152,7 @@ public record NodeConfig(
     } catch (IOException e) {
       throw new InvalidSetting("cannot read " + file + ": " + FailureText.of(e));
     }
+    settings.refuseUnknown();
   }
 
   private static String advice(String problem) {
@@ -166,10 +198,10 @@ public record NodeConfig(
    * Ignores unknown variables, because container platforms add some with the same prefix; but one
    * that is almost the name of a setting is reported as a typo.
    */
-  private static void readEnvironment(Map<String, String> environment, Settings settings) {
+  static void readEnvironment(Map<String, String> environment, Settings settings) {
     Set<String> variables = new TreeSet<>();
     for (String name : settings.known()) {
-      String variable = VARIABLE + name.replace('.', '_').toUpperCase(Locale.ROOT);
+      String variable = variable(name);
       variables.add(variable);
       String value = environment.get(variable);
       if (value != null) {
@@ -203,7 +235,8 @@ public record NodeConfig(
       throw settings.wrong("log.level", "must be one of error, warn, info, debug, trace");
     }
     boolean json = settings.choice("log.format", LogFormat.TEXT, LogFormat.class) == LogFormat.JSON;
-    return new NodeConfig(options, cluster, level, json);
+    IgnoredSettings.mark(settings, options, cluster.isPresent());
+    return new NodeConfig(options, cluster, level, json, settings.ignored());
   }
 
   private static ParleyOptions options(Settings settings) {
@@ -225,7 +258,7 @@ public record NodeConfig(
         InstantSource.system());
   }
 
-  private static Path keyFile(Settings settings, Path data) {
+  static Path keyFile(Settings settings, Path data) {
     boolean own = settings.text("node.key_file", "").isEmpty();
     return own ? data.resolve("node.key") : settings.path("node.key_file", null);
   }
@@ -360,7 +393,7 @@ public record NodeConfig(
     return new OperationsListener(address.host(), address.port());
   }
 
-  private static StoreOptions store(Settings settings, Path data) {
+  static StoreOptions store(Settings settings, Path data) {
     StoreOptions defaults = StoreOptions.at(ParleyOptions.database(data));
     long cache = settings.number("store.cache_mb", defaults.cacheBytes() / MIB, 8, 1 << 20);
     return new StoreOptions(

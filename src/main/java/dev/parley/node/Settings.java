@@ -3,9 +3,11 @@ package dev.parley.node;
 import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
 import dev.parley.base.Sizes;
+import dev.parley.protocol.Access;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +34,11 @@ public final class Settings {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final Set<String> known = new TreeSet<>();
 
+  /** The names that were read with another value than their default. */
+  private final Set<String> changed = new TreeSet<>();
+
+  private final List<IgnoredSettings> ignored = new ArrayList<>();
+
   Settings() {}
 
   void put(String name, String value, String source) {
@@ -42,24 +49,42 @@ public final class Settings {
     entries.put(name, new Entry(String.join(",", items), List.copyOf(items), source));
   }
 
+  boolean has(String name) {
+    return entries.containsKey(name);
+  }
+
   public String text(String name, String otherwise) {
+    String text = raw(name);
+    return text == null ? otherwise : compared(name, text, otherwise);
+  }
+
+  /** Notes whether the value differs from the default, and returns it. */
+  private <T> T compared(String name, T value, T otherwise) {
+    if (!value.equals(otherwise)) {
+      changed.add(name);
+    }
+    return value;
+  }
+
+  /** Null if no source has the setting. */
+  private String raw(String name) {
     known.add(name);
     Entry entry = entries.get(name);
     if (entry != null && entry.items() != null) {
       throw wrong(name, "must not be a list");
     }
-    return entry == null ? otherwise : entry.value();
+    return entry == null ? null : entry.value();
   }
 
   public long number(String name, long otherwise, long min, long max) {
-    String text = text(name, null);
+    String text = raw(name);
     if (text == null) {
       return otherwise;
     }
     try {
       long value = Long.parseLong(text.trim());
       if (value >= min && value <= max) {
-        return value;
+        return compared(name, value, otherwise);
       }
     } catch (NumberFormatException e) {
       // Reported below, like a number out of range.
@@ -81,14 +106,14 @@ public final class Settings {
   }
 
   public Duration duration(String name, Duration otherwise, Duration max) {
-    String text = text(name, null);
+    String text = raw(name);
     if (text == null) {
       return otherwise;
     }
     try {
       Duration value = Durations.parse(text.trim());
       if (!value.isZero() && value.compareTo(max) <= 0) {
-        return value;
+        return compared(name, value, otherwise);
       }
     } catch (Malformed e) {
       // Reported below, like a time out of range.
@@ -99,7 +124,7 @@ public final class Settings {
   }
 
   public int size(String name, int otherwise, int max) {
-    String text = text(name, null);
+    String text = raw(name);
     if (text == null) {
       return otherwise;
     }
@@ -107,7 +132,7 @@ public final class Settings {
       long value = Sizes.parse(text.trim());
       // Without a unit, 64 could be meant as KiB.
       if (value > 0 && value <= max && text.trim().endsWith("B")) {
-        return (int) value;
+        return compared(name, (int) value, otherwise);
       }
     } catch (Malformed e) {
       // Reported below, like a size out of range.
@@ -116,13 +141,13 @@ public final class Settings {
   }
 
   public Path path(String name, Path otherwise) {
-    String text = text(name, null);
+    String text = raw(name);
     if (text == null) {
       return otherwise;
     }
     try {
       if (!text.isBlank()) {
-        return Path.of(text);
+        return compared(name, Path.of(text), otherwise);
       }
     } catch (InvalidPathException e) {
       if (!text.chars().allMatch(c -> c < 128)) {
@@ -133,13 +158,19 @@ public final class Settings {
   }
 
   public List<String> list(String name, List<String> otherwise) {
+    List<String> items = items(name);
+    return items == null ? otherwise : compared(name, items, otherwise);
+  }
+
+  /** Null if no source has the setting. */
+  private List<String> items(String name) {
     Entry entry = entries.get(name);
     if (entry != null && entry.items() != null) {
       return entry.items();
     }
-    String text = text(name, null);
+    String text = raw(name);
     if (text == null) {
-      return otherwise;
+      return null;
     }
     return Arrays.stream(text.split(",")).map(String::trim).filter(s -> !s.isEmpty()).toList();
   }
@@ -150,25 +181,25 @@ public final class Settings {
    * @param kind the kind of the items for the error, in the plural
    */
   public <T> List<T> list(String name, List<T> otherwise, Function<String, T> parse, String kind) {
-    List<String> texts = list(name, null);
+    List<String> texts = items(name);
     if (texts == null) {
       return otherwise;
     }
     try {
-      return texts.stream().map(parse).toList();
+      return compared(name, texts.stream().map(parse).toList(), otherwise);
     } catch (Malformed e) {
       throw wrong(name, "must list " + kind + ": " + e.getMessage());
     }
   }
 
   public <E extends Enum<E>> E choice(String name, E otherwise, Class<E> type) {
-    String text = text(name, null);
+    String text = raw(name);
     if (text == null) {
       return otherwise;
     }
     for (E constant : type.getEnumConstants()) {
       if (named(constant).equals(text)) {
-        return constant;
+        return compared(name, constant, otherwise);
       }
     }
     String all =
@@ -186,6 +217,34 @@ public final class Settings {
         entry == null
             ? name + " " + what
             : "%s = %s (%s) %s".formatted(name, entry.value(), entry.source(), what));
+  }
+
+  /**
+   * Marks settings as having no effect, so that the node names them at its start. Read them first:
+   * those that are at their defaults are left out.
+   *
+   * @param advice why they have none, and what to do instead
+   * @param names a name that ends with a dot stands for its whole table
+   */
+  public void ignore(String advice, String... names) {
+    ignoreAt(Set.of(Access.values()), advice, names);
+  }
+
+  /** The same for some kinds of node. */
+  void ignoreAt(Set<Access> at, String advice, String... names) {
+    List<String> found = changed.stream().filter(name -> isAmong(name, names)).toList();
+    if (!found.isEmpty()) {
+      ignored.add(new IgnoredSettings(found, at, advice));
+    }
+  }
+
+  private static boolean isAmong(String name, String... names) {
+    return Arrays.stream(names)
+        .anyMatch(one -> one.endsWith(".") ? name.startsWith(one) : name.equals(one));
+  }
+
+  List<IgnoredSettings> ignored() {
+    return List.copyOf(ignored);
   }
 
   /** The names that were read so far. */

@@ -167,6 +167,47 @@ class BackupCommandsTest {
     assertThat(fails(1, "doctor", "--data", to)).contains("not running, or is still starting");
   }
 
+  @Test
+  void the_settings_are_enough_for_a_backup(Vertx vertx) throws IOException {
+    Path key = directory.resolve("own.key");
+    await(await(Parley.create(vertx, TestNetwork.options(Path.of(data)).withKeyFile(key))).close());
+    Shell server =
+        withSettings("[node]\nkey_file = '%s'\n[backup]\ndirectory = '%s'\nkeep = 1", key, backups);
+
+    assertThat(server.run("backup").err()).contains("mount its disk");
+    assertThat(Path.of(backups)).doesNotExist();
+    Files.createDirectory(Path.of(backups));
+    assertThat(server.run("backup").out()).contains("Made and verified " + backups);
+    assertThat(server.run("backup").out()).contains("Deleted the old backup 0001_");
+
+    succeeds("restore", "--from", backups, "--data", restored.toString());
+    assertThat(restored.resolve("node.key")).hasSameBinaryContentAs(key);
+    Result ofCopy = server.run("backup", "--data", restored.toString());
+    assertThat(ofCopy.code()).isEqualTo(2);
+    assertThat(ofCopy.err()).contains("--to");
+  }
+
+  @Test
+  void a_broken_file_of_settings_stops_no_backup_and_no_restore(Vertx vertx) throws IOException {
+    await(await(Parley.create(vertx, TestNetwork.options(Path.of(data)))).close());
+    Shell server = withSettings("[backup");
+
+    Result backup = server.run("backup", "--to", backups);
+
+    assertThat(backup.code()).as(backup.err()).isZero();
+    assertThat(backup.err()).containsOnlyOnce("the settings have a mistake");
+    assertThat(server.run("restore", "--from", backups, "--data", restored.toString()).code())
+        .isZero();
+  }
+
+  /** A shell with the variables that the Debian package sets. */
+  private Shell withSettings(String toml, Object... values) throws IOException {
+    Path file = Files.writeString(directory.resolve("node.toml"), toml.formatted(values));
+    return new Shell()
+        .environment("PARLEY_CONFIG", file.toString())
+        .environment("PARLEY_DATA", data);
+  }
+
   private static String backUpNewNode(Vertx vertx, String data, String to) {
     await(await(Parley.create(vertx, TestNetwork.options(Path.of(data)))).close());
     return new JsonObject(succeeds("backup", "--data", data, "--to", to, "--json"))
@@ -177,7 +218,7 @@ class BackupCommandsTest {
   void mistakes_are_explained_and_create_nothing() {
     assertThat(fails(1, "backup", "--data", data, "--to", backups)).contains("no data directory");
     assertThat(fails(1, "backup", "--data", directory.toString(), "--to", backups))
-        .contains("--node-key");
+        .contains("node.key_file");
     assertThat(fails(2, "backup", "--to", backups, "--keep", "0")).contains("--keep");
     assertThat(fails(1, "restore", "--from", backups, "--list")).contains("no directory");
     assertThat(fails(1, "restore", "--from", directory.toString(), "--data", data))

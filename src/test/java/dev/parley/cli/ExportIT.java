@@ -116,6 +116,16 @@ class ExportIT {
     assertThat(Programs.run(asRoot("backup", "--to", "backups/new"))).contains("Made and verified");
     assertThat(files(backups, "unix:uid")).allMatch(line -> line.endsWith(" " + NOBODY));
 
+    // Only root can read these settings, and their path is relative to root's working directory.
+    Path settings =
+        Files.writeString(
+            directory.resolve("node.toml"), "[backup]\ndirectory = 'backups/new'\nkeep = 1");
+    Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-------"));
+    ProcessBuilder bySettings = asRoot("backup");
+    bySettings.environment().put("PARLEY_CONFIG", settings.toString());
+    assertThat(Programs.run(bySettings)).contains("Deleted the old").doesNotContain("mistake");
+    assertThat(files(backups, "unix:uid")).allMatch(line -> line.endsWith(" " + NOBODY));
+
     Path ofRoot = Files.createDirectory(directory.resolve("of-root"));
     Files.createSymbolicLink(backups.resolve("bait"), ofRoot);
     assertThat(asRoot("backup", "--to", "backups/bait").start().waitFor()).isOne();

@@ -73,6 +73,44 @@ class FatJarIT {
     assertThat(help.err()).isEmpty();
   }
 
+  @Test
+  void without_a_command_it_prints_the_help_and_starts_no_node() throws Exception {
+    assertThat(run()).isEqualTo(new Result(0, new Shell().run("--help").out(), ""));
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void a_private_node_names_the_setting_that_it_ignores() throws Exception {
+    Map<String, String> settings =
+        Map.of("PARLEY_STORE_RETENTION_DAYS", "90", "PARLEY_NETWORK_NAME", "Club");
+
+    try (JarNode node = JarNode.in(directory, settings, "--private")) {
+      assertThat(node.log().lines().filter(line -> line.contains("ignores")))
+          .singleElement()
+          .asString()
+          .contains("WARN", "store.retention_days", "parley network set --message-days");
+    }
+  }
+
+  @Test
+  void commands_use_the_settings_of_the_node_also_if_they_have_a_mistake() throws Exception {
+    String toml = "data = 'club'\n[node]\nkey_file = 'own.key'\n";
+    Path file = Files.writeString(directory.resolve("club.toml"), toml);
+    Map<String, String> settings = Map.of("PARLEY_CONFIG", "club.toml");
+
+    try (JarNode node = JarNode.in(directory, settings, "--private")) {
+      Result members = Jar.run(directory, settings, "network", "members");
+      assertThat(members.code()).as(members.err()).isZero();
+      Files.writeString(file, toml + "nme = 'Boathouse'");
+
+      Result doctor = Jar.run(directory, settings, "doctor", "--json");
+
+      assertThat(doctor.out()).contains("\"state\"");
+      assertThat(doctor.err()).hasLineCount(1).contains("warning", "node.nme (club.toml)");
+      assertThat(node.terminate()).isZero();
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"node", "chat inbox"})
   void an_unknown_flag_is_a_usage_error(String words) throws Exception {

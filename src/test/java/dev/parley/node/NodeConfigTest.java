@@ -509,6 +509,10 @@ class NodeConfigTest {
 
   private static NodeConfig sameClock(NodeConfig config) {
     return new NodeConfig(
-        config.options().withClock(null), config.cluster(), config.logLevel(), config.jsonLog());
+        config.options().withClock(null),
+        config.cluster(),
+        config.logLevel(),
+        config.jsonLog(),
+        config.ignored());
   }
 }

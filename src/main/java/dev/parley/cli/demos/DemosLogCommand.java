@@ -32,9 +32,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
 
   private static final int CHANGED = 1;
 
-  private final Argument<Path> data =
-      option("--data", "DIR", Path.class, DataDirectory.HELP)
-          .byDefault(DataDirectory.byDefault().toString());
+  private final DataDirectory data = new DataDirectory(this);
   private final Argument<Boolean> verify =
       flag("--verify", "Verify the whole log instead of printing entries.");
   private final Argument<List<String>> signers =
@@ -76,7 +74,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
       throw wrongUsage(
           "--signer and --noted need --verify; --from and --realm can't be used with it");
     }
-    try (AuditLog log = AuditLog.open(MailOptions.directory(data.get()))) {
+    try (AuditLog log = AuditLog.open(MailOptions.directory(data.path()))) {
       boolean whole = !verify.get() || verify(log, out());
       if (!verify.get()) {
         log.read(from.get() == null ? 0 : from.get(), entry -> print(entry, out()));
@@ -158,7 +156,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
         throw wrongUsage("--signer must be a peer id: " + e.getMessage(), e);
       }
     }
-    Path key = data.get().resolve("node.key");
+    Path key = data.settings().keyFile();
     if (Files.exists(key)) {
       try {
         names.add(HostKeyFile.load(key).peerId().toString());

@@ -26,7 +26,7 @@ final class NetworkAccess {
 
   private final Command command;
   private final Argument<URI> node;
-  private final Argument<Path> data;
+  private final DataDirectory data;
   private final Argument<Path> rootKey;
   private final Argument<Path> key;
   private final Argument<Path> passphraseFile;
@@ -39,11 +39,14 @@ final class NetworkAccess {
                 "--node",
                 "URL",
                 URI.class,
-                "The node (default: that of --data, PARLEY_NODE, that of the key file or of ./data, or else "
+                "The node (default: that of --data, PARLEY_NODE, that of the key file or of the"
+                    + " settings, or else "
                     + DefaultNode.LOCAL
                     + ").")
             .inherited();
-    data = path("--data", "DIR", DataDirectory.HELP + " Its root.key signs.");
+    data =
+        new DataDirectory(
+            command, path("--data", "DIR", DataDirectory.HELP + " Its root.key signs."));
     rootKey =
         path("--root-key", "FILE", "The root key, if you have moved it out of the data directory.");
     key =
@@ -73,7 +76,7 @@ final class NetworkAccess {
 
   /** Null if the root key signs. An option that leads to it counts more than the environment. */
   private Path userKey() {
-    return key.get() != null || data.get() != null || rootKey.get() != null
+    return key.get() != null || data.named() != null || rootKey.get() != null
         ? key.get()
         : UserKeyFile.inEnvironment(command.terminal()).orElse(null);
   }
@@ -91,12 +94,8 @@ final class NetworkAccess {
     }
   }
 
-  private Path directory() {
-    return data.get() == null ? DataDirectory.byDefault() : data.get();
-  }
-
   private SigningKey root() {
-    Path file = rootKey.get() == null ? RootKeyFile.in(directory()) : rootKey.get();
+    Path file = rootKey.get() == null ? RootKeyFile.in(data.path()) : rootKey.get();
     if (rootKey.get() == null && Files.notExists(file)) {
       throw new Failure(
           "there is no "
@@ -115,12 +114,13 @@ final class NetworkAccess {
     if (node.get() != null) {
       return node.get();
     }
-    if (data.get() == null) {
+    if (data.named() == null) {
       return DefaultNode.inEnvironment(command)
           .or(remembered)
-          .or(() -> UrlFile.read(DataDirectory.byDefault()))
+          .or(() -> UrlFile.read(data.path()))
           .orElse(DefaultNode.LOCAL);
     }
-    return UrlFile.read(data.get()).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data.get())));
+    return UrlFile.read(data.named())
+        .orElseThrow(() -> new Failure(UrlFile.whyUnknown(data.named())));
   }
 }

@@ -6,10 +6,10 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.DataDirectory;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
+import dev.parley.node.DataSettings;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
-import dev.parley.node.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -22,23 +22,19 @@ import java.util.concurrent.Callable;
 /** {@code parley backup}: makes a backup of a running or a stopped node. */
 public final class BackupCommand extends Command implements Callable<Integer> {
 
-  private final Argument<Path> data =
-      option("--data", "DIR", Path.class, DataDirectory.HELP)
-          .byDefault(DataDirectory.byDefault().toString());
+  private final DataDirectory data = new DataDirectory(this);
   private final Argument<Path> to =
-      option("--to", "DIR", Path.class, "The directory that holds this node's backups.").required();
+      option(
+          "--to",
+          "DIR",
+          Path.class,
+          "The directory that holds this node's backups (default: the setting backup.directory).");
   private final Argument<Integer> keep =
       option(
           "--keep",
           "N",
           Integer.class,
-          "How many backups to keep (default: as many as last time, at first 7).");
-  private final Argument<Path> nodeKey =
-      option(
-          "--node-key",
-          "FILE",
-          Path.class,
-          "The node's own key, if its setting node.key_file names one.");
+          "How many backups to keep (default: the setting backup.keep, or as last time).");
   private final Argument<Boolean> json = flag("--json", "Print the result as JSON.");
 
   public BackupCommand() {
@@ -52,40 +48,39 @@ public final class BackupCommand extends Command implements Callable<Integer> {
     if (keep.get() != null && (keep.get() < 1 || keep.get() > BackupOptions.MAX_KEPT_BACKUPS)) {
       throw wrongUsage("--keep must be from 1 to " + BackupOptions.MAX_KEPT_BACKUPS);
     }
-    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data.get());
-    if (owner.isPresent() && owner.get().controls(to.get())) {
+    DataSettings settings = data.settings();
+    Path target = to.get() == null ? settings.backups() : to.get();
+    if (target == null) {
+      throw wrongUsage(
+          "name a directory with --to: there is no setting backup.directory for "
+              + settings.data());
+    }
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(settings);
+    if (owner.isPresent() && owner.get().controls(target)) {
       return owner.get().run(this, Redirect.INHERIT);
+    }
+    if (Files.isDirectory(settings.data()) && Files.notExists(settings.keyFile())) {
+      throw new Failure(OperatorKeyFile.missing(settings.keyFile()));
     }
     BackupJob job =
         new BackupJob(
-            data.get(),
-            keyFile(),
-            new BackupDirectory(to.get()),
-            StoreOptions.DEFAULT_MIN_FREE_DISK_BYTES,
+            settings.data(),
+            settings.keyFile(),
+            new BackupDirectory(target),
+            settings.minFreeDiskBytes(),
             InstantSource.system());
-    job.createTarget();
+    // If the directory of the settings is missing, its disk may not be mounted.
+    if (to.get() != null) {
+      job.createTarget();
+    }
     BackupJob.Result result =
         job.run(
-            keep.get() == null ? BackupJob.KEEP_AS_BEFORE : keep.get(),
+            keep.get() == null ? settings.keepIn(target) : keep.get(),
             new ByteProgress(err(), "backing up"));
     result.notes().forEach(note -> err().println("warning: " + Printable.of(note)));
     err().flush();
     print(result);
     return 0;
-  }
-
-  private Path keyFile() {
-    if (nodeKey.get() != null) {
-      return nodeKey.get();
-    }
-    Path file = data.get().resolve("node.key");
-    if (Files.isDirectory(data.get()) && Files.notExists(file)) {
-      throw new Failure(
-          ("there is no %s: is this a node's data directory? If the node has the setting"
-                  + " node.key_file, name that file with --node-key")
-              .formatted(file));
-    }
-    return file;
   }
 
   private void print(BackupJob.Result result) {

@@ -5,10 +5,12 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Progress;
+import dev.parley.node.DataSettings;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Compaction;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.DatabaseDirectory;
+import dev.parley.node.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -35,17 +37,19 @@ public final class CompactCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path data = operator.directory();
-    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data);
+    DataSettings settings = operator.dataDirectory().settings();
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(settings);
     if (owner.isPresent()) {
       return owner.get().run(this, Redirect.INHERIT);
     }
-    Path database = ParleyOptions.database(data);
+    Path database = ParleyOptions.database(settings.data());
     DatabaseDirectory.requireDatabase(database);
     Progress progress = new Progress(err());
     IntConsumer percent = done -> progress.show(() -> "compacting: " + done + "%");
     Compaction result =
-        DatabaseDirectory.isInUse(database) ? ofRunning(percent) : ofStopped(data, percent);
+        DatabaseDirectory.isInUse(database)
+            ? ofRunning(percent)
+            : ofStopped(settings.store(), percent);
     print(result.bytesBefore(), result.bytesAfter());
     return 0;
   }
@@ -68,10 +72,10 @@ public final class CompactCommand extends Command implements Callable<Integer> {
     }
   }
 
-  private static Compaction ofStopped(Path data, IntConsumer percent) {
-    Path database = ParleyOptions.database(data);
+  private static Compaction ofStopped(StoreOptions options, IntConsumer percent) {
+    Path database = options.directory();
     Compaction begun = Compaction.begun(DatabaseDirectory.bytes(database));
-    try (Store store = Store.open(ParleyOptions.storeIn(data), InstantSource.system())) {
+    try (Store store = Store.open(options, InstantSource.system())) {
       store.compact(percent);
     }
     return begun.ended(DatabaseDirectory.bytes(database));

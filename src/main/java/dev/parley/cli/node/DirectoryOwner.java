@@ -2,6 +2,7 @@ package dev.parley.cli.node;
 
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
+import dev.parley.node.DataSettings;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -26,24 +27,25 @@ final class DirectoryOwner {
   private static final String DATA = "--data";
   private static final String MAIN = "dev.parley.cli.Main";
 
-  private final Path data;
+  private final DataSettings settings;
   private final int user;
   private final int group;
 
-  private DirectoryOwner(Path data, int user, int group) {
-    this.data = data;
+  private DirectoryOwner(DataSettings settings, int user, int group) {
+    this.settings = settings;
     this.user = user;
     this.group = group;
   }
 
   /** The owner, if this is a process of root on Linux, and the directory is another user's. */
-  static Optional<DirectoryOwner> ifRoot(Path data) throws IOException {
+  static Optional<DirectoryOwner> ifRoot(DataSettings settings) throws IOException {
+    Path data = settings.data();
     if (!Files.isDirectory(data) || !Files.exists(THIS_PROCESS)) {
       return Optional.empty();
     }
     int user = id(data, "uid");
     return id(THIS_PROCESS, "uid") == ROOT && user != ROOT
-        ? Optional.of(new DirectoryOwner(data, user, id(data, "gid")))
+        ? Optional.of(new DirectoryOwner(settings, user, id(data, "gid")))
         : Optional.empty();
   }
 
@@ -74,17 +76,20 @@ final class DirectoryOwner {
     words.addAll(List.of("--clear-groups", "--pdeathsig=KILL", "--no-new-privs"));
     words.addAll(java());
     words.add(command.spec().name());
-    words.add(DATA + "=" + data.toAbsolutePath());
+    words.add(DATA + "=" + settings.data().toAbsolutePath());
     words.addAll(options(command, List.of(omitted)));
     ProcessBuilder process = new ProcessBuilder(words).inheritIO().redirectInput(input);
+    // The owner may not be allowed to read the file of settings.
+    process.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+    process.environment().putAll(settings.variables());
     try {
       // The owner may have no access to the working directory.
       return process.directory(new File("/")).start().waitFor();
     } catch (IOException e) {
-      String owner = Files.getOwner(data).getName();
+      String owner = Files.getOwner(settings.data()).getName();
       throw new Failure(
           "%s belongs to %s, and setpriv cannot be started: run this as that user"
-              .formatted(data, owner),
+              .formatted(settings.data(), owner),
           e);
     }
   }

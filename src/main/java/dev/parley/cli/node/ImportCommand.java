@@ -9,6 +9,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.Progress;
 import dev.parley.crypto.Signatures;
+import dev.parley.node.DataSettings;
 import dev.parley.node.FailureText;
 import dev.parley.node.NodeFiles;
 import dev.parley.node.ParleyOptions;
@@ -32,7 +33,6 @@ import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -49,18 +49,6 @@ public final class ImportCommand extends Command implements Callable<Integer> {
       option(FROM, "FILE", Path.class, "A file of `parley export` (default: standard input).");
   private final Argument<Boolean> otherNetwork =
       flag("--other-network", "Import the file even if it is from another network.");
-  private final Argument<Integer> retentionDays =
-      option(
-          "--retention-days",
-          "DAYS",
-          int.class,
-          "For a stopped node that is not private: its store.retention_days (default: 30).");
-  private final Argument<Integer> fileDays =
-      option(
-          "--file-days",
-          "DAYS",
-          int.class,
-          "For a stopped node that is not private: its store.file_days (default: 0).");
   private final Argument<Boolean> json = flag("--json", "Print the summary as JSON.");
 
   public ImportCommand() {
@@ -75,21 +63,16 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     if (from.get() == null && terminal().isAttended()) {
       throw wrongUsage("name a file with --from, or redirect the input");
     }
-    if (retentionDays.get() != null && retentionDays.get() < 1) {
-      throw wrongUsage("--retention-days needs at least one day");
-    }
-    if (fileDays.get() != null && fileDays.get() < 0) {
-      throw wrongUsage("--file-days cannot be negative");
-    }
-    Path data = operator.directory();
-    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data);
+    // With a wrong retention, messages would be dropped that the node keeps.
+    DataSettings settings = operator.dataDirectory().validSettings();
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(settings);
     try (InputStream in = from.get() == null ? System.in : Files.newInputStream(from.get())) {
       if (owner.isPresent()) {
         // Root opens the file, which the owner may not be allowed to read.
         Redirect input = from.get() == null ? Redirect.INHERIT : Redirect.from(from.get().toFile());
         return owner.get().run(this, input, FROM);
       }
-      report(importInto(data, new ExportReader(in)));
+      report(importInto(settings, new ExportReader(in)));
       return 0;
     } catch (IOException e) {
       Object source = from.get() == null ? "standard input" : from.get();
@@ -97,12 +80,13 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     }
   }
 
-  private ImportSummary importInto(Path data, ExportReader file) throws IOException {
+  private ImportSummary importInto(DataSettings settings, ExportReader file) throws IOException {
+    Path data = settings.data();
     Path database = ParleyOptions.database(data);
     if (file.network() != null && !Repair.isPossible(database)) {
-      adopt(data, file.network());
+      adopt(settings, file.network());
     }
-    StoreOptions options = ParleyOptions.storeIn(data);
+    StoreOptions options = settings.store();
     requireSameNetwork(data, options.network(), file.network());
     if (DatabaseDirectory.isInUse(database)) {
       try (RunningNode node = new RunningNode(operator)) {
@@ -110,26 +94,21 @@ public final class ImportCommand extends Command implements Callable<Integer> {
       }
     }
     NodeFiles.requireDirectory(data);
-    if (retentionDays.get() != null) {
-      options = options.withRetention(Duration.ofDays(retentionDays.get()));
-    }
-    if (fileDays.get() != null) {
-      options = options.withFiles(new StoreOptions.Files(Duration.ofDays(fileDays.get()), 0));
-    }
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       // This stores the time. After a kill, the node would take the time of the newest message for
       // it, and warn that its clock has jumped.
       store.expire(0);
-      return run(file, records -> store(store, database, records));
+      return run(file, records -> store(store, options, records));
     }
   }
 
   /** Before the first record, so that no kill leaves private records in an unprotected node. */
-  private void adopt(Path data, Hash network) {
+  private void adopt(DataSettings settings, Hash network) {
+    Path data = settings.data();
     NodeFiles.requireDirectory(data);
     if (NetworkFile.createIfMissing(data, network)) {
       err().println(data + " now belongs to the private network " + network);
-      if (Files.notExists(data.resolve("node.key"))) {
+      if (Files.notExists(settings.keyFile())) {
         err()
             .println(
                 "before you start it, copy node.key from the node that it replaces; or an admin"
@@ -151,8 +130,10 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     return network == null ? "a local or open node" : "the private network " + network;
   }
 
-  private static List<Outcome> store(InlineStore store, Path database, List<SignedRecord> records) {
-    long reserve = StoreOptions.DEFAULT_MIN_FREE_DISK_BYTES;
+  private static List<Outcome> store(
+      InlineStore store, StoreOptions options, List<SignedRecord> records) {
+    Path database = options.directory();
+    long reserve = options.minFreeDiskBytes();
     if (DiskSpace.isBelow(database, reserve)) {
       throw new Failure(
           "the disk of %s has less than %s free: free some space, and run this again"

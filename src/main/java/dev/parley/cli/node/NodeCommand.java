@@ -43,7 +43,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--config",
           "FILE",
           Path.class,
-          "The configuration file (default: conf/node.toml, if it exists).");
+          "The file of settings (default: PARLEY_CONFIG, or else conf/node.toml if it exists).");
   private final Argument<String> data =
       option("--data", "DIR", String.class, "The node's data directory.");
   private final Argument<String> domain =
@@ -130,6 +130,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> stop(vertx, node, stopSeconds), "parley-stop"));
     started = true;
+    settings.ignoredAt(node.access()).forEach(log()::warn);
     announce("ready" + addresses(settings, node));
     if (!node.certified().isComplete()) {
       announce(

@@ -20,8 +20,7 @@ import java.util.Optional;
 final class OperatorKeyFile {
 
   private final Command command;
-  private final Argument<Path> data;
-  private final Argument<Path> nodeKey;
+  private final DataDirectory data;
   private final Argument<Path> key;
   private final Argument<Path> passphraseFile;
 
@@ -36,15 +35,8 @@ final class OperatorKeyFile {
 
   private OperatorKeyFile(Command command, boolean withUserKey) {
     this.command = command;
-    data =
-        command.option(
-            "--data", "DIR", Path.class, DataDirectory.HELP + " Its key gives operator access.");
-    nodeKey =
-        command.option(
-            "--node-key",
-            "FILE",
-            Path.class,
-            "The node's own key, if its setting node.key_file names one.");
+    String help = DataDirectory.HELP + " Its key gives operator access.";
+    data = new DataDirectory(command, command.option("--data", "DIR", Path.class, help));
     key =
         !withUserKey
             ? null
@@ -65,12 +57,16 @@ final class OperatorKeyFile {
 
   /** The data directory, null if none is named. */
   Path data() {
-    return data.get();
+    return data.named();
   }
 
   /** The data directory, or its default. */
   Path directory() {
-    return data.get() == null ? DataDirectory.byDefault() : data.get();
+    return data.path();
+  }
+
+  DataDirectory dataDirectory() {
+    return data;
   }
 
   boolean hasUserKey() {
@@ -97,22 +93,26 @@ final class OperatorKeyFile {
         : refusal;
   }
 
+  /** Explains that the node's key is not where the settings say. */
+  static String missing(Path keyFile) {
+    return ("there is no %s: is this a node's data directory? If its settings have node.key_file,"
+            + " name their file in PARLEY_CONFIG")
+        .formatted(keyFile);
+  }
+
   /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
     if (key != null && key.get() != null) {
       return Optional.of(new UserKeyFile(command, key, passphraseFile).account().key());
     }
-    Path file = nodeKey.get() == null ? directory().resolve("node.key") : nodeKey.get();
+    Path file = data.settings().keyFile();
     if (!Files.isReadable(file)) {
-      if (data.get() == null && nodeKey.get() == null) {
+      if (data.named() == null) {
         return Optional.empty();
       }
       throw new Failure(
           Files.notExists(file)
-              ? "there is no "
-                  + file
-                  + ": if the node has the setting node.key_file, name that file with"
-                  + " --node-key"
+              ? missing(file)
               : "cannot read " + file + ": run this as the user of the node");
     }
     try {

@@ -20,9 +20,7 @@ import java.util.function.Consumer;
 /** {@code parley repair}: builds new databases from the readable data of damaged ones. */
 public final class RepairCommand extends Command implements Callable<Integer> {
 
-  private final Argument<Path> data =
-      option("--data", "DIR", Path.class, DataDirectory.HELP)
-          .byDefault(DataDirectory.byDefault().toString());
+  private final DataDirectory data = new DataDirectory(this);
   private final Argument<Boolean> rebuild =
       flag("--rebuild", "Rebuild even if no file is damaged, to create all indexes again.");
   private final Argument<Boolean> acceptLoss =
@@ -37,15 +35,15 @@ public final class RepairCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data.get());
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data.settings());
     if (owner.isPresent()) {
       return owner.get().run(this, Redirect.INHERIT);
     }
-    Path records = ParleyOptions.database(data.get());
+    Path records = ParleyOptions.database(data.path());
     List<ExtensionProvider> extensions = ExtensionProvider.all();
     if (acceptLoss.get()) {
       Repair.acceptLoss(records);
-      extensions.forEach(extension -> extension.acceptLoss(data.get()));
+      extensions.forEach(extension -> extension.acceptLoss(data.path()));
       return 0;
     }
     Consumer<String> lines =
@@ -53,9 +51,9 @@ public final class RepairCommand extends Command implements Callable<Integer> {
           out().println(line);
           out().flush();
         };
-    Store.repair(ParleyOptions.storeIn(data.get()), rebuild.get(), lines);
-    new FileInspection(FileDirectory.in(data.get())).repair(lines);
-    extensions.forEach(extension -> extension.repair(data.get(), rebuild.get(), lines));
+    Store.repair(data.settings().store(), rebuild.get(), lines);
+    new FileInspection(FileDirectory.in(data.path())).repair(lines);
+    extensions.forEach(extension -> extension.repair(data.path(), rebuild.get(), lines));
     return 0;
   }
 }

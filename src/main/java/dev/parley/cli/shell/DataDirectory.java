@@ -1,19 +1,62 @@
 package dev.parley.cli.shell;
 
+import dev.parley.node.DataSettings;
 import java.nio.file.Path;
 
-/** The data directory that a command uses without {@code --data}. */
+/** The option {@code --data}, and the settings of the node whose data a command works on. */
 public final class DataDirectory {
 
   /** The first sentence in the help of {@code --data}. */
-  public static final String HELP =
-      "The node's data directory (default: PARLEY_DATA, or else ./data).";
+  public static final String HELP = "The node's data directory (default: that of its settings).";
 
-  private DataDirectory() {}
+  private final Command command;
+  private final Argument<Path> option;
+  private DataSettings settings;
 
-  /** The node reads the same variable. The Debian package sets it for root. */
+  /** Declares the option. */
+  public DataDirectory(Command command) {
+    this(command, command.option("--data", "DIR", Path.class, HELP));
+  }
+
+  /** For a command that declares the option itself. */
+  public DataDirectory(Command command, Argument<Path> option) {
+    this.command = command;
+    this.option = option;
+  }
+
+  /** The directory of the settings. It reads them, which is too slow for a constructor. */
   public static Path byDefault() {
-    String named = System.getenv("PARLEY_DATA");
-    return Path.of(named == null || named.isEmpty() ? "data" : named);
+    return DataSettings.load(System.getenv(), null).data();
+  }
+
+  /** The value of the option; null if it is not given. */
+  public Path named() {
+    return option.get();
+  }
+
+  public Path path() {
+    return named() == null ? settings().data() : named();
+  }
+
+  /** The node's settings. If they have a mistake, the first call prints a warning. */
+  public DataSettings settings() {
+    if (settings == null) {
+      settings = DataSettings.load(command.terminal().environment(), named());
+      if (settings.mistake() != null) {
+        String mistake = Printable.of(settings.mistake().getMessage());
+        command.err().println("warning: the settings have a mistake: " + mistake);
+        command.err().flush();
+      }
+    }
+    return settings;
+  }
+
+  /** Fails for a mistake in the settings. Call it before the other methods. */
+  public DataSettings validSettings() {
+    settings = DataSettings.load(command.terminal().environment(), named());
+    if (settings.mistake() != null) {
+      throw settings.mistake();
+    }
+    return settings;
   }
 }

@@ -49,6 +49,10 @@ public final class Terminal {
     return secrets != null;
   }
 
+  Map<String, String> environment() {
+    return environment;
+  }
+
   public Optional<String> environment(String name) {
     return Optional.ofNullable(environment.get(name));
   }

@@ -31,7 +31,14 @@ public final class DemosProvider implements ExtensionProvider {
     if (l2ps && both.l2ps().networks().isEmpty()) {
       throw settings.wrong("demos.l2ps.networks", "must name a network for the role " + L2PS);
     }
+    if (!signaling) {
+      settings.ignore("add \"" + SIGNALING + "\" to roles", "demos.signaling.");
+    }
+    if (!l2ps) {
+      settings.ignore("add \"" + L2PS + "\" to roles", "demos.l2ps.");
+    }
     if (!signaling && !l2ps) {
+      settings.ignore("it has no role of Demos; see /docs/run/demos", "demos.mail.");
       return Optional.empty();
     }
     return Optional.of(

@@ -147,7 +147,25 @@ class ExportImportTest {
 
     assertThat(expired.out()).contains("new=0", "expired=1");
     assertThat(expired.code()).isZero();
-    assertThat(importBytes(data, file, "--retention-days", 90).out()).contains("new=1");
+    assertThat(importWithRetention("90", data, file).out()).contains("new=1");
+  }
+
+  @Test
+  void a_mistake_in_the_settings_stops_an_import_before_it_begins() throws IOException {
+    Path data = directory.resolve("data");
+
+    Result refused = importWithRetention("ninety", data, SampleRecords.file(null, List.of()));
+
+    assertThat(refused.code()).isOne();
+    assertThat(refused.err()).hasLineCount(1).contains("store.retention_days = ninety");
+    assertThat(data).doesNotExist();
+  }
+
+  private Result importWithRetention(String days, Path data, byte[] file) throws IOException {
+    Path from = Files.write(directory.resolve("old.jsonl"), file);
+    return new Shell()
+        .environment("PARLEY_STORE_RETENTION_DAYS", days)
+        .run("import", "--data", data.toString(), "--from", from.toString());
   }
 
   @Test

@@ -98,9 +98,14 @@ class RunningNodesTest {
   void doctor_asks_for_a_key_that_is_not_in_the_data_directory() {
     String data = directory.toString();
     Result missing = new Shell().run("doctor", "--node", url(ann), "--data", data);
-    assertThat(missing.err()).contains("there is no", "--node-key").doesNotContain("as the user");
+    assertThat(missing.err())
+        .contains("there is no", "node.key_file")
+        .doesNotContain("as the user");
     String key = directory.resolve("ann/node.key").toString();
-    Result named = new Shell().run("doctor", "--node", url(ann), "--data", data, "--node-key", key);
+    Result named =
+        new Shell()
+            .environment("PARLEY_NODE_KEY_FILE", key)
+            .run("doctor", "--node", url(ann), "--data", data);
     assertThat(named.code()).as(named.err()).isZero();
   }
 

@@ -81,6 +81,10 @@ public record StoreOptions(
     return with(copy -> copy.directory = value);
   }
 
+  public StoreOptions withMinFreeDisk(long bytes) {
+    return with(copy -> copy.minFreeDiskBytes = bytes);
+  }
+
   public StoreOptions withRetention(Duration retention) {
     return with(copy -> copy.retention = retention);
   }
