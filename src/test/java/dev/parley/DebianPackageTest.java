@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The real dpkg and debconf install the package into a directory. The program is a dummy, and so
@@ -96,8 +98,14 @@ class DebianPackageTest {
 
     assertThat(unattended(DPKG + "-i new.deb")).contains("systemd is not running");
 
-    assertThat(activeSettings()).allMatch("directory = \"/var/backups/parley\""::equals);
-    NodeConfig.load(settings, Map.of(), Map.of());
+    assertThat(activeSettings())
+        .containsExactly("domain = \"\"", "join = \"\"", "directory = \"/var/backups/parley\"");
+    assertThat(NodeConfig.load(settings, Map.of(), Map.of()).ignored()).isEmpty();
+    assertThat(Files.readAllLines(settings))
+        .hasSizeLessThan(15)
+        .anyMatch(line -> line.contains("/usr/share/parley/all-settings.toml"));
+    assertThat(root.resolve("usr/share/parley/all-settings.toml"))
+        .hasSameTextualContentAs(NodeConfig.DEFAULT_FILE);
     assertThat(calls()).noneMatch(call -> call.matches("(systemctl|deb-systemd-invoke) .*"));
   }
 
@@ -167,6 +175,27 @@ class DebianPackageTest {
     unattended(DPKG + "-i new.deb");
     run(DPKG + "--purge parley", "yes\n");
     assertThat(List.of(key.getParent(), backup.getParent())).allMatch(Files::notExists);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "root, '', backup, /etc/parley/node.toml:/var/lib/parley",
+    "parley, '', doctor, /etc/parley/node.toml:/var/lib/parley",
+    "ada, '', doctor, :",
+    "root, '', node, :",
+    "root, PARLEY_DATA=/other, backup, :/other",
+    "root, PARLEY_CONFIG=other.toml, backup, other.toml:"
+  })
+  void only_commands_for_the_service_get_its_settings(
+      String user, String variable, String command, String expected) throws Exception {
+    // The last line would start the program.
+    String wrapper = Files.readString(Path.of("conf/debian/parley")).replaceFirst("exec .*", "");
+    Path script =
+        write(
+            root.resolve("wrapper"),
+            "id() { echo %s; }\n%secho \"$PARLEY_CONFIG:$PARLEY_DATA\"".formatted(user, wrapper));
+
+    assertThat(run(variable + " sh " + script + " " + command, "").strip()).isEqualTo(expected);
   }
 
   private static void pack(String version, String file) throws Exception {
