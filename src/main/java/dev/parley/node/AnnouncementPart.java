@@ -7,7 +7,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Comes last, when everything listens. It logs who may use the node, and gives the node's URL to
- * the list of nodes and to the first link.
+ * the list of nodes and to the first link. After a change of the domain, the list keeps the old URL
+ * until the new one works.
  */
 record AnnouncementPart(
     Vertx vertx, ParleyOptions options, StorePart store, P2pPart p2p, HttpPart http)
@@ -32,7 +33,8 @@ record AnnouncementPart(
     int port = options.roles().contains(NodeRole.HTTP) ? http.port() : options.http().port();
     return vertx
         .executeBlocking(() -> Outside.url(options, port, http.httpsPort()))
-        .onSuccess(found -> p2p.announce(isKnown ? found : null))
+        .onSuccess(
+            found -> http.urlWorks().onSuccess(works -> p2p.announce(isKnown ? found : null)))
         .compose(store::renewFirstLink);
   }
 }

@@ -9,6 +9,7 @@ import dev.parley.node.http.HttpsPortUnavailable;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.network.EntranceOptions;
 import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.network.MembershipClient;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -43,6 +44,8 @@ final class HttpPart implements NodePart {
   /** Null without a port for HTTPS. */
   private CertificateVerticle certificates;
 
+  private FormerUrls formerUrls = FormerUrls.none();
+
   HttpPart(
       Vertx vertx,
       ParleyOptions options,
@@ -65,7 +68,13 @@ final class HttpPart implements NodePart {
     if (!options.roles().contains(NodeRole.HTTP)) {
       return answerWarnings();
     }
-    return open()
+    return vertx
+        .executeBlocking(this::readFormerUrls)
+        .compose(
+            read -> {
+              formerUrls = read;
+              return open();
+            })
         .recover(failure -> Future.failedFuture(explain(failure)))
         .compose(
             opened -> {
@@ -91,6 +100,11 @@ final class HttpPart implements NodePart {
     return service.certificates().first();
   }
 
+  /** Succeeds when others may be told the node's URL in place of the one that they know. */
+  Future<Void> urlWorks() {
+    return formerUrls.replaced();
+  }
+
   Router router() {
     if (service == null) {
       throw new IllegalStateException("a node without the role http has no router");
@@ -114,6 +128,15 @@ final class HttpPart implements NodePart {
     return service == null ? Future.succeededFuture() : service.readiness().drain(vertx);
   }
 
+  private FormerUrls readFormerUrls() {
+    FormerUrls read = FormerUrls.read(options.data(), options.membership().url());
+    if (!options.http().https().isOn()) {
+      // The node cannot tell whether a web server has a certificate for the URL.
+      read.confirmPresent();
+    }
+    return read;
+  }
+
   private Future<HttpService> open() {
     OperatorOptions operators =
         new OperatorOptions(
@@ -129,7 +152,11 @@ final class HttpPart implements NodePart {
             .withAccess(store.membership().access())
             .withPush(options.http().push().withDirectory(options.data())),
         new NodeDescription(
-            key.node().id(), Parley.version(), extensions.ports(), options.membership().url()),
+            key.node().id(),
+            Parley.version(),
+            extensions.ports(),
+            options.membership().url(),
+            formerUrls),
         operators,
         new EntranceOptions(
             key.signingKey(),
@@ -196,7 +223,7 @@ final class HttpPart implements NodePart {
       https = https.withPorts(https.host(), https.port(), 0);
     }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
-    Listener listener = new Listener(service.certificates(), httpsPort(), outside);
+    Listener listener = new Listener(service.certificates(), httpsPort(), outside, formerUrls);
     certificates = new CertificateVerticle(https, listener, options.data(), options.clock());
     return closers.deploy(vertx, certificates);
   }

@@ -83,11 +83,17 @@ public final class NetworkClient {
     Map<URI, NodeId> usable = new LinkedHashMap<>();
     nodes.stream()
         .filter(node -> node.url() != null && node.peerId() != null)
-        .filter(node -> !node.isThis() || own.isAtLearnedNode())
+        .filter(node -> !node.isThis() || own.isAtLearnedNode() || isOtherName(node.url(), own))
         .filter(node -> isHttps(node.url()) || !isHttps(own.given().get(0)))
         .limit(NodeList.MAX_NODES)
         .forEach(node -> usable.put(node.url(), node.peerId()));
     return usable;
+  }
+
+  /** Whether the client was given another public name of the node, such as its former domain. */
+  private static boolean isOtherName(URI url, NodeList own) {
+    return isHttps(own.given().get(0))
+        && own.given().stream().noneMatch(given -> url.getHost().equalsIgnoreCase(given.getHost()));
   }
 
   private static boolean isHttps(URI url) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -20,6 +21,8 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,16 +40,57 @@ final class AcmeFiles {
    */
   record Stored(CertifiedKey certified, boolean isOfThisAuthority) {}
 
+  private static final String FORMER = "former";
+
   private final Path accountFile;
   private final Path certificateFile;
   private final Path attemptsFile;
   private final HttpsOptions options;
 
+  /** The files for the node's domain. */
   AcmeFiles(Path directory, HttpsOptions options) {
+    this(directory, "certificate.pem", "attempts.json", options);
+  }
+
+  private AcmeFiles(Path directory, String certificate, String attempts, HttpsOptions options) {
     this.accountFile = directory.resolve("account.pem");
-    this.certificateFile = directory.resolve("certificate.pem");
-    this.attemptsFile = directory.resolve("attempts.json");
+    this.certificateFile = directory.resolve(certificate);
+    this.attemptsFile = directory.resolve(attempts);
     this.options = options;
+  }
+
+  /** The files for a domain that the node had before. */
+  static AcmeFiles ofFormer(Path directory, HttpsOptions options) {
+    String name = FORMER + "/" + options.domain().replace(':', '_');
+    return new AcmeFiles(directory, name + ".pem", name + ".json", options);
+  }
+
+  /** Deletes the files of all former domains but these. */
+  static void keepOnly(Path directory, List<AcmeFiles> kept) {
+    List<Path> needed =
+        kept.stream().flatMap(one -> Stream.of(one.certificateFile, one.attemptsFile)).toList();
+    try (Stream<Path> files = Files.list(directory.resolve(FORMER))) {
+      for (Path file : files.filter(one -> !needed.contains(one)).toList()) {
+        Files.delete(file);
+      }
+    } catch (NoSuchFileException e) {
+      // The node has had no other domain.
+    } catch (IOException e) {
+      LOG.warn("cannot clean up {}: {}", directory.resolve(FORMER), FailureText.of(e));
+    }
+  }
+
+  /** Moves the certificate of other files here, if it is for this domain. */
+  void takeCertificateFrom(AcmeFiles other) throws CertificateFailure {
+    try {
+      other.read(options.domain());
+      Files.createDirectories(certificateFile.getParent());
+      Files.move(other.certificateFile, certificateFile, StandardCopyOption.ATOMIC_MOVE);
+    } catch (NoSuchFileException | Malformed e) {
+      // There is none for this domain.
+    } catch (IOException e) {
+      throw CertificateFailure.ofFile("move", other.certificateFile, e);
+    }
   }
 
   static KeyPair newKey() {
@@ -93,10 +137,7 @@ final class AcmeFiles {
   /** Null if there is none that can be used for the domain. */
   Stored certificate() throws CertificateFailure {
     try {
-      String text = Pem.read(certificateFile);
-      CertifiedKey found = new CertifiedKey(Pem.privateKey(text), Pem.certificates(text));
-      return new Stored(
-          CertificateChecks.requireFit(found, options.domain()), text.startsWith(heading()));
+      return read(options.domain());
     } catch (NoSuchFileException e) {
       return null;
     } catch (Malformed e) {
@@ -106,6 +147,12 @@ final class AcmeFiles {
     } catch (IOException e) {
       throw CertificateFailure.ofFile("read", certificateFile, e);
     }
+  }
+
+  private Stored read(String domain) throws IOException {
+    String text = Pem.read(certificateFile);
+    CertifiedKey found = new CertifiedKey(Pem.privateKey(text), Pem.certificates(text));
+    return new Stored(CertificateChecks.requireFit(found, domain), text.startsWith(heading()));
   }
 
   void save(CertifiedKey certified) throws CertificateFailure {

@@ -6,13 +6,13 @@ import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.CertifiedKey;
 import dev.parley.node.http.tls.HttpsOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +29,7 @@ final class AcmeSource implements CertificateSource {
   private final Certificates served;
   private final Challenges challenges;
   private final InstantSource clock;
+  private final Consumer<String> logFailure;
   private Authority authority;
   private OrderSchedule schedule;
 
@@ -40,17 +41,22 @@ final class AcmeSource implements CertificateSource {
 
   private volatile Warning failure;
 
+  /**
+   * @param logFailure gets a line for the log when an attempt has failed
+   */
   AcmeSource(
       HttpsOptions options,
-      Path directory,
+      AcmeFiles files,
       Certificates served,
       Challenges challenges,
-      InstantSource clock) {
+      InstantSource clock,
+      Consumer<String> logFailure) {
     this.options = options;
-    this.files = new AcmeFiles(directory, options);
+    this.files = files;
     this.served = served;
     this.challenges = challenges;
     this.clock = clock;
+    this.logFailure = logFailure;
   }
 
   @Override
@@ -173,7 +179,7 @@ final class AcmeSource implements CertificateSource {
     String again = waits ? "at " + CertificateChecks.text(next) : "now";
     failure = new Warning(why.code(), why.detail() + ". The node tries again " + again);
     if (waits) {
-      LOG.warn("{}{}", unsaved != null ? "" : "no new certificate: ", failure.detail());
+      logFailure.accept((unsaved != null ? "" : "no new certificate: ") + failure.detail());
     }
   }
 

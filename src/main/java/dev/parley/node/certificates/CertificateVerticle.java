@@ -3,6 +3,7 @@ package dev.parley.node.certificates;
 import dev.parley.node.CannotStart;
 import dev.parley.node.FailureText;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.Future;
@@ -38,7 +39,7 @@ public final class CertificateVerticle extends VerticleBase {
    * @param port where it listens
    * @param url where people reach it
    */
-  public record Listener(Certificates certificates, int port, URI url) {}
+  public record Listener(Certificates certificates, int port, URI url, FormerUrls formerUrls) {}
 
   private final HttpsOptions options;
   private final Listener listener;
@@ -69,7 +70,8 @@ public final class CertificateVerticle extends VerticleBase {
         vertx.createSharedWorkerExecutor(
             "parley-certificates-" + UUID.randomUUID(), 1, 30, TimeUnit.MINUTES);
     RedirectServer redirect =
-        new RedirectServer(vertx, "https://" + listener.url().getRawAuthority());
+        new RedirectServer(
+            vertx, "https://" + listener.url().getRawAuthority(), listener.formerUrls());
     return listen(redirect)
         .compose(port -> worker.executeBlocking(() -> load(redirect, port)))
         .onSuccess(
@@ -101,15 +103,17 @@ public final class CertificateVerticle extends VerticleBase {
     Certificates served = listener.certificates();
     CertificateSource created =
         options.usesAcme()
-            ? new AcmeSource(
+            ? new AcmeNames(
                 options,
                 directory,
                 served,
+                listener.formerUrls(),
                 new Challenges(served, listener.port(), redirect, redirectPort),
                 clock)
             : new OwnFiles(options, served, clock);
     try {
       created.load();
+      confirmUrl();
       return created;
     } catch (CertificateFailure e) {
       throw new CannotStart(e.getMessage(), e);
@@ -129,10 +133,17 @@ public final class CertificateVerticle extends VerticleBase {
   private Void update() {
     try {
       source.update();
+      confirmUrl();
     } catch (InterruptedException e) {
       LOG.debug("the node stops, and leaves the order unfinished");
     }
     return null;
+  }
+
+  private void confirmUrl() {
+    if (listener.certificates().current() != null) {
+      listener.formerUrls().confirmPresent();
+    }
   }
 
   /** Any thread may call this. */

@@ -3,6 +3,7 @@ package dev.parley.node.certificates;
 import dev.parley.base.netty.Channels;
 import dev.parley.base.netty.RequestDecoder;
 import dev.parley.node.http.server.ConnectionSettings;
+import dev.parley.node.http.server.FormerUrls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http1ServerConfig;
@@ -11,6 +12,8 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.HostAndPort;
+import java.net.URI;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,16 +30,19 @@ final class RedirectServer {
 
   private final Vertx vertx;
   private final String origin;
+  private final FormerUrls former;
   private final Set<HttpConnection> connections = new LinkedHashSet<>();
   private volatile Map<String, String> answers = Map.of();
 
   /**
    * @param origin where to send people, such as {@code https://chat.example.org}. A request's Host
-   *     header is never used, so nobody can make the node redirect to another site.
+   *     header only chooses a former name instead, so nobody can make the node redirect to another
+   *     site.
    */
-  RedirectServer(Vertx vertx, String origin) {
+  RedirectServer(Vertx vertx, String origin, FormerUrls former) {
     this.vertx = vertx;
     this.origin = origin;
+    this.former = former;
   }
 
   /** Listens until the calling verticle is undeployed, and returns the port. */
@@ -83,8 +89,21 @@ final class RedirectServer {
       String answer = answers.get(path.substring(CHALLENGES.length()));
       response.setStatusCode(answer == null ? 404 : 200).end(answer == null ? "" : answer);
     } else {
-      response.setStatusCode(308).putHeader(HttpHeaders.LOCATION, origin + path).end();
+      response.setStatusCode(308).putHeader(HttpHeaders.LOCATION, originFor(request) + path).end();
     }
     request.connection().close();
+  }
+
+  /** Whoever types a former name may still have an account there. */
+  private String originFor(HttpServerRequest request) {
+    HostAndPort asked = request.authority();
+    if (asked == null || asked.host().equalsIgnoreCase(URI.create(origin).getHost())) {
+      return origin;
+    }
+    return former.all().stream()
+        .filter(url -> url.getHost().equalsIgnoreCase(asked.host()))
+        .map(url -> "https://" + url.getRawAuthority())
+        .findFirst()
+        .orElse(origin);
   }
 }

@@ -324,7 +324,7 @@ final class ApiFactory {
     new PeerUpgrades(entranceOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
-    Cors cors = new Cors(options.corsOrigins(), nodeOrigins::contains, request -> isLocal);
+    Cors cors = new Cors(options.corsOrigins(), this::isOriginOfNode, request -> isLocal);
     ForeignPages foreignPages = ForeignPages.ofApi(isLocal, cors, pageCode);
     Entrance entrance =
         new OwnWrites(
@@ -338,6 +338,10 @@ final class ApiFactory {
             user -> isPrivate ? members.isOutsider(reader, user) : Future.succeededFuture(false),
             entrance(actions, reader));
     return pipeline(cors, foreignPages, entrance, actions);
+  }
+
+  private boolean isOriginOfNode(String origin) {
+    return nodeOrigins.contains(origin) || node.formerUrls().hasOrigin(origin);
   }
 
   private Entrance entrance(Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.Handler;
@@ -237,8 +238,10 @@ class AcmeSourceTest {
 
   private void start() throws CertificateFailure {
     served = new Certificates();
-    Challenges challenges = new Challenges(served, 443, new RedirectServer(vertx, ""), 0);
-    source = new AcmeSource(options, directory.resolve("https"), served, challenges, () -> now);
+    Challenges challenges =
+        new Challenges(served, 443, new RedirectServer(vertx, "", FormerUrls.none()), 0);
+    AcmeFiles files = new AcmeFiles(directory.resolve("https"), options);
+    source = new AcmeSource(options, files, served, challenges, () -> now, line -> {});
     source.load();
   }
 

@@ -4,9 +4,16 @@ import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.e2ee.TestClock;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.crypto.HexSecretFile;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.TestNetwork;
+import dev.parley.node.network.RootKeyFile;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -29,6 +36,9 @@ final class DomainNode implements AutoCloseable {
 
   /** The table {@code [https]} for the next start. */
   final JsonObject https;
+
+  /** Further settings for the next start. */
+  final JsonObject more = new JsonObject();
 
   private final Vertx vertx = Vertx.vertx();
   private final Path data;
@@ -62,22 +72,25 @@ final class DomainNode implements AutoCloseable {
             .put("access", "open")
             .put("http", JsonObject.of("port", 0, "instances", 2))
             .put("p2p", JsonObject.of("listen", List.of("/ip4/127.0.0.1/tcp/0")))
-            .put("https", https);
+            .put("https", https)
+            .mergeIn(more, true);
     node = await(Parley.create(vertx, ParleyOptions.fromJson(settings).withClock(clock)));
   }
 
   /** A new TLS session, checked as a browser checks it. */
   SSLSocket connect() throws IOException {
+    // With TLS 1.3 it would resume by a ticket that comes later, and see no certificate.
+    return connect(domain, "TLSv1.2");
+  }
+
+  SSLSocket connect(String name, String protocol) throws IOException {
     int port = https.getInteger("port");
     SSLSocket socket =
         (SSLSocket)
-            trust
-                .getSocketFactory()
-                .createSocket(new Socket("127.0.0.1", port), domain, port, true);
+            trust.getSocketFactory().createSocket(new Socket("127.0.0.1", port), name, port, true);
     SSLParameters checked = socket.getSSLParameters();
     checked.setEndpointIdentificationAlgorithm("HTTPS");
-    // With TLS 1.3 it would resume by a ticket that comes later, and see no certificate.
-    checked.setProtocols(new String[] {"TLSv1.2"});
+    checked.setProtocols(new String[] {protocol});
     socket.setSSLParameters(checked);
     socket.setSoTimeout(30_000);
     socket.startHandshake();
@@ -86,7 +99,11 @@ final class DomainNode implements AutoCloseable {
   }
 
   X509Certificate certificate() throws IOException {
-    try (SSLSocket socket = connect()) {
+    return certificate(domain);
+  }
+
+  X509Certificate certificate(String name) throws IOException {
+    try (SSLSocket socket = connect(name, "TLSv1.2")) {
       return (X509Certificate) socket.getSession().getPeerCertificates()[0];
     }
   }
@@ -100,7 +117,11 @@ final class DomainNode implements AutoCloseable {
 
   /** Sends a request, and returns the head of the response. The connection stays open. */
   String ask(Socket socket, String path) throws IOException {
-    String request = "GET " + path + " HTTP/1.1\r\nHost: " + domain + "\r\n\r\n";
+    return ask(socket, path, "Host: " + domain);
+  }
+
+  String ask(Socket socket, String path, String headers) throws IOException {
+    String request = "GET " + path + " HTTP/1.1\r\n" + headers + "\r\n\r\n";
     socket.getOutputStream().write(request.getBytes(US_ASCII));
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
@@ -115,18 +136,31 @@ final class DomainNode implements AutoCloseable {
     return head.toString();
   }
 
+  JsonObject get(String path) throws IOException {
+    try (var body = TestNetwork.url(node).resolve(path).toURL().openStream()) {
+      return new JsonObject(new String(body.readAllBytes(), US_ASCII));
+    }
+  }
+
+  /** The URL that a private node has in the list of nodes; null if it has none. */
+  URI listedUrl() throws IOException {
+    SigningKey root = SigningKey.of(HexSecretFile.read(RootKeyFile.in(data)));
+    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(TestNetwork.url(node), root));
+    try {
+      return await(NetworkClient.of(client).get()).nodes().get(0).url();
+    } finally {
+      await(client.close());
+    }
+  }
+
   /** The warnings about the certificate, by code. */
   Map<String, String> warnings() throws IOException {
-    URI ready = URI.create("http://127.0.0.1:" + node.httpPort() + "/health/ready");
-    try (var body = ready.toURL().openStream()) {
-      Map<String, String> found = new HashMap<>();
-      for (Object one :
-          new JsonObject(new String(body.readAllBytes(), US_ASCII)).getJsonArray("warnings")) {
-        found.put(((JsonObject) one).getString("code"), ((JsonObject) one).getString("detail"));
-      }
-      found.keySet().removeIf(code -> !code.contains("certificate"));
-      return found;
+    Map<String, String> found = new HashMap<>();
+    for (Object one : get("/health/ready").getJsonArray("warnings")) {
+      found.put(((JsonObject) one).getString("code"), ((JsonObject) one).getString("detail"));
     }
+    found.keySet().removeIf(code -> !code.contains("certificate"));
+    return found;
   }
 
   String awaitWarning(String code) {

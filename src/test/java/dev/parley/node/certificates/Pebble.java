@@ -94,9 +94,16 @@ final class Pebble implements AutoCloseable {
   }
 
   void addName(String name) throws IOException, InterruptedException {
-    JsonObject entry = JsonObject.of("host", name, "addresses", List.of("127.0.0.1"));
+    changeDns("/add-a", JsonObject.of("host", name, "addresses", List.of("127.0.0.1")));
+  }
+
+  void removeName(String name) throws IOException, InterruptedException {
+    changeDns("/clear-a", JsonObject.of("host", name));
+  }
+
+  private void changeDns(String path, JsonObject entry) throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + dnsManagementPort + "/add-a"))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + dnsManagementPort + path))
             .POST(BodyPublishers.ofString(entry.encode()))
             .build();
     assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(200);

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.node.http.server.FormerUrls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class RedirectServerTest {
 
   private final Vertx vertx = Vertx.vertx();
-  private final RedirectServer server = new RedirectServer(vertx, "https://chat.example.org");
+  private final RedirectServer server =
+      new RedirectServer(vertx, "https://chat.example.org", FormerUrls.none());
   private final int port = await(server.listen("127.0.0.1", 0));
 
   @AfterEach

@@ -20,6 +20,7 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
+import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ public final class NodeApi {
   private NetworkState cachedState;
   private List<Warning> cachedWarnings;
   private StoreCondition.Limits cachedLimits;
+  private List<URI> cachedUrls;
   private JsonWriter answer;
   private JsonWriter answerWithoutPeers;
 
@@ -116,12 +118,17 @@ public final class NodeApi {
   /** Caches the response until the state changes, because the endpoint needs no signature. */
   private JsonWriter answer(
       NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
-    if (state != cachedState || found != cachedWarnings || !Objects.equals(kept, cachedLimits)) {
+    List<URI> former = node.formerUrls().toLeave();
+    if (state != cachedState
+        || found != cachedWarnings
+        || !Objects.equals(kept, cachedLimits)
+        || !former.equals(cachedUrls)) {
       answer = node(state, kept, found, true);
       answerWithoutPeers = node(state, kept, found, false);
       cachedState = state;
       cachedWarnings = found;
       cachedLimits = kept;
+      cachedUrls = former;
     }
     return withPeers ? answer : answerWithoutPeers;
   }
@@ -156,6 +163,12 @@ public final class NodeApi {
     json.field("access", access.toString());
     if (!siblings.addresses().isEmpty()) {
       json.field("has_siblings", true);
+    }
+    List<URI> former = node.formerUrls().toLeave();
+    if (!former.isEmpty()) {
+      json.field("url", node.url().toString()).name("former_urls").array();
+      former.forEach(url -> json.string(url.toString()));
+      json.endArray();
     }
     if (kept != null) {
       json.field("message_days", kept.messageDays()).field("file_days", kept.fileDays());

@@ -1,6 +1,7 @@
 package dev.parley.node.http.monitor;
 
 import dev.parley.node.bus.Addresses;
+import dev.parley.node.http.server.FormerUrls;
 import dev.parley.protocol.NodeId;
 import java.net.URI;
 import java.util.Map;
@@ -13,10 +14,11 @@ import java.util.Map;
  * @param listening ports of other servers in the process by name, for {@code /health/ready}
  * @param url where others reach the node; null if the operator has not said it
  */
-public record NodeDescription(NodeId id, String version, Map<String, Integer> listening, URI url) {
+public record NodeDescription(
+    NodeId id, String version, Map<String, Integer> listening, URI url, FormerUrls formerUrls) {
 
   public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
-    this(id, version, listening, null);
+    this(id, version, listening, null, FormerUrls.none());
   }
 
   /** The event bus addresses of the writer, the reader and the network. */

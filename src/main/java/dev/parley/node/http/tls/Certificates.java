@@ -2,6 +2,7 @@ package dev.parley.node.http.tls;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Map;
 
 /**
  * The certificates of the HTTPS listener. Each handshake reads them, so a new one needs no restart
@@ -12,9 +13,13 @@ import io.vertx.core.Promise;
  */
 public final class Certificates {
 
+  /** Stands for the name in a handshake without one, which is how clients reach an IP address. */
+  public static final String NO_NAME = "";
+
   private final Promise<Void> first = Promise.promise();
   private volatile CertifiedKey current;
   private volatile CertifiedKey challenge;
+  private volatile Map<String, Certificates> former = Map.of();
 
   /** Uses a certificate for all new connections. */
   public void set(CertifiedKey certified) {
@@ -25,6 +30,17 @@ public final class Certificates {
   /** Null until the first one is set. */
   public CertifiedKey current() {
     return current;
+  }
+
+  /** Sets where the certificates of the node's former names are, by name in lower case. */
+  public void setFormer(Map<String, Certificates> byName) {
+    former = Map.copyOf(byName);
+  }
+
+  /** The certificate for the name that a client asks for (SNI); null if there is none yet. */
+  CertifiedKey forName(String name) {
+    CertifiedKey own = former.getOrDefault(name, this).current;
+    return own == null ? current : own;
   }
 
   /** Succeeds when the first certificate is set. */

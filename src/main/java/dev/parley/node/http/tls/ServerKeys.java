@@ -4,10 +4,13 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.Locale;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** Gives each handshake the current certificate, or that of a challenge. */
+/** Gives each handshake the current certificate for its name, or that of a challenge. */
 final class ServerKeys extends X509ExtendedKeyManager {
 
   /** The protocol by which an authority asks for the answer to its challenge (RFC 8737). */
@@ -33,13 +36,21 @@ final class ServerKeys extends X509ExtendedKeyManager {
     CertifiedKey certified =
         ACME_PROTOCOL.equals(engine.getHandshakeApplicationProtocol())
             ? certificates.challenge()
-            : certificates.current();
+            : certificates.forName(requestedName(engine));
     if (certified == null
         || !certified.certificate().getPublicKey().getAlgorithm().equals(keyType)) {
       return null;
     }
     chosen.set(certified);
     return ALIAS;
+  }
+
+  private static String requestedName(SSLEngine engine) {
+    return engine.getHandshakeSession() instanceof ExtendedSSLSession session
+            && !session.getRequestedServerNames().isEmpty()
+            && session.getRequestedServerNames().get(0) instanceof SNIHostName name
+        ? name.getAsciiName().toLowerCase(Locale.ROOT)
+        : Certificates.NO_NAME;
   }
 
   @Override

@@ -1,0 +1,137 @@
+package dev.parley.node.http.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The public HTTPS URLs that a node had before its present one. A browser keeps an account for one
+ * origin, so people need the old URL until they have moved. Thread-safe.
+ *
+ * <p>The file {@code public-urls} has a line for each URL that has worked, the newest first. The
+ * present URL gets its line only when it works too, so a mistyped one displaces none.
+ */
+public final class FormerUrls {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FormerUrls.class);
+
+  static final int MAX_URLS = 3;
+
+  private static final String FILE = "public-urls";
+  private static final int MAX_FILE_BYTES = 16_384;
+
+  private final Path file;
+  private final URI present;
+  private final Promise<Void> confirmed = Promise.promise();
+  private volatile List<URI> worked;
+
+  private FormerUrls(Path file, URI present, List<URI> worked) {
+    this.file = file;
+    this.present = present;
+    this.worked = worked;
+  }
+
+  /** For a node without a public HTTPS URL. */
+  public static FormerUrls none() {
+    return new FormerUrls(null, null, List.of());
+  }
+
+  /**
+   * Blocks on the disk.
+   *
+   * @param url the node's URL; null if it has none
+   */
+  public static FormerUrls read(Path data, URI url) {
+    URI present = url == null ? null : publicUrl(url.toString());
+    if (present == null || !Files.isDirectory(data)) {
+      return none();
+    }
+    Path file = data.resolve(FILE);
+    return new FormerUrls(file, present, urlsIn(file));
+  }
+
+  private static List<URI> urlsIn(Path file) {
+    try {
+      return new String(SecretFile.read(file, MAX_FILE_BYTES), UTF_8)
+          .lines()
+          .map(line -> publicUrl(line.strip()))
+          .filter(Objects::nonNull)
+          .distinct()
+          .toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
+    } catch (IOException | Malformed e) {
+      LOG.warn("ignoring {}: {}", file, e.toString());
+      return List.of();
+    }
+  }
+
+  /** The URL as browsers write it, without a final slash; null unless it is public and HTTPS. */
+  private static URI publicUrl(String text) {
+    String origin = Cors.originOf(text);
+    if (origin == null || !origin.startsWith("https:")) {
+      return null;
+    }
+    URI url = URI.create(origin + URI.create(text).getRawPath().replaceFirst("/+$", ""));
+    return LocalMachine.isHost(url.getHost()) ? null : url;
+  }
+
+  /** The newest first. */
+  public List<URI> all() {
+    return worked.stream().filter(url -> !url.equals(present)).limit(MAX_URLS).toList();
+  }
+
+  /** The URLs from which people should move: none until the present one works. */
+  public List<URI> toLeave() {
+    return confirmed.future().isComplete() ? all() : List.of();
+  }
+
+  /** Succeeds when the present URL may take the place of the former ones. */
+  public Future<Void> replaced() {
+    return all().isEmpty() ? Future.succeededFuture() : confirmed.future();
+  }
+
+  public boolean hasOrigin(String origin) {
+    return all().stream().anyMatch(url -> origin.equals(Cors.originOf(url.toString())));
+  }
+
+  /** Notes that the present URL works. Blocks on the disk. */
+  public synchronized void confirmPresent() {
+    if (present != null && confirmed.tryComplete()) {
+      save(Stream.concat(Stream.of(present), all().stream()).toList());
+    }
+  }
+
+  /** Blocks on the disk. */
+  public synchronized void forget(List<URI> urls) {
+    save(worked.stream().filter(url -> !urls.contains(url)).toList());
+  }
+
+  /** A failure is only logged: a node with a full disk must still start. */
+  private void save(List<URI> urls) {
+    if (urls.equals(worked)) {
+      return;
+    }
+    worked = urls;
+    try {
+      String text = urls.stream().map(url -> url + "\n").collect(Collectors.joining());
+      SecretFile.replace(file, text.getBytes(UTF_8));
+    } catch (IOException e) {
+      LOG.warn("cannot write {}: {}", file, e.toString());
+    }
+  }
+}
