@@ -31,6 +31,8 @@ export interface Parley {
   readonly connection: ReadonlySignal<Connection>;
   /** Who may use the node. It is known in every phase, once the node has answered. */
   readonly access: ReadonlySignal<Access | undefined>;
+  /** For a visitor without an account: the node's new base URL, if the page is at a former one. */
+  readonly newUrl: ReadonlySignal<string | undefined>;
   /** Set at a private node, once the user is in its network. It is kept on the device. */
   readonly network: ReadonlySignal<Network | undefined>;
   /** Without archived ones. Pinned ones come first, in the order of pinning; then the latest activity. */
@@ -282,7 +284,7 @@ export interface Connection {
   readonly messageDays?: number;
   /** `exposed`: plain HTTP from another machine, where others in the network can take the key. */
   readonly origin: 'this_machine' | 'https' | 'exposed';
-  /** Set while the page uses another node than its own. */
+  /** Set while the page uses another node than its own, or is at a former URL of its own. */
   readonly elsewhere?: Elsewhere | undefined;
 }
 
@@ -292,6 +294,8 @@ export interface Elsewhere {
   readonly home: string;
   /** Only then is the user urged to move. A mere outage could be the work of the node that would get the user's keys. */
   readonly isHomeRemoved: boolean;
+  /** Whether `url` is the new address of the page's own node. Then the user is asked to move too. */
+  readonly isNewUrl: boolean;
 }
 
 export interface Person {

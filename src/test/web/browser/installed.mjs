@@ -1,15 +1,17 @@
 // Ada's phone in src/test/debian/run. It keeps its profile from one call to the next.
 //   node installed.mjs PROFILE found LINK          becomes the first admin, makes a group, and prints its link
 //   node installed.mjs PROFILE answer SEEN TEXT    waits for a message in that group, and answers
+//   node installed.mjs PROFILE move OLD NEW        moves from the server's former URL to its new one
+// `answer` opens the URL in the variable ADDRESS, by default https://chat.example.org.
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { PHONE } from './browser.mjs';
-import { chatRow, newClosedGroup, press, sees, write } from './user.mjs';
+import { chatRow, moveToNewAddress, newClosedGroup, press, sees, write } from './user.mjs';
 
 const [profile, action, ...words] = process.argv.slice(2);
 const phone = await chromium.launchPersistentContext(profile, {
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-  args: ['--disable-gpu', '--host-resolver-rules=MAP chat.example.org 203.0.113.10'],
+  args: ['--disable-gpu', '--host-resolver-rules=MAP chat.example.org 203.0.113.10, MAP talk.example.org 203.0.113.10'],
   viewport: PHONE,
   hasTouch: true,
   locale: 'en-GB',
@@ -37,7 +39,7 @@ async function found(link) {
 }
 
 async function answer(seen, text) {
-  await page.goto('https://chat.example.org');
+  await page.goto(process.env.ADDRESS ?? 'https://chat.example.org');
   await chatRow(page, 'Rowing club').click();
   await sees(page, seen);
   await write(page, text);
@@ -47,8 +49,15 @@ async function answer(seen, text) {
     .waitFor();
 }
 
+async function move(from, to) {
+  await page.goto(from);
+  const tab = await moveToNewAddress(page);
+  assert.equal(new URL(tab.url()).origin, new URL(to).origin);
+  await chatRow(tab, 'Rowing club').waitFor();
+}
+
 try {
-  await { found, answer }[action](...words);
+  await { found, answer, move }[action](...words);
 } catch (error) {
   console.error('The page shows:', await page.locator('body').innerText());
   throw error;

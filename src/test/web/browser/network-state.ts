@@ -55,6 +55,7 @@ export interface SampleNetwork extends Pick<
   'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
 > {
   readonly access: Signal<Access | undefined>;
+  readonly newUrl: Signal<string | undefined>;
   readonly network: Signal<Network | undefined>;
   /** What tests change. */
   readonly roster: {
@@ -276,6 +277,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
 
   return {
     access,
+    newUrl: signal<string | undefined>(undefined),
     network,
     roster,
     admin: async () => admin,

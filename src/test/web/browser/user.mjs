@@ -61,6 +61,35 @@ export async function write(page, text) {
 
 export const sees = (page, text) => page.locator('.message .text', { hasText: text }).waitFor();
 
+/** Does what the page for a move asks for first. */
+export async function saveWordsForMove(page) {
+  await page.getByText('Write down your recovery words first').waitFor();
+  await page.locator('.main-pane').getByRole('button', { name: 'Save now' }).click();
+  await press(page, 'Show words');
+  await page.locator('.word-list .name').first().waitFor();
+  const words = (await page.locator('.word-list .name').allTextContents()).join(' ');
+  await press(page, 'I’ve written them down');
+  await page.locator('dialog[open]').getByRole('textbox').fill(words);
+  await press(page, 'Confirm words');
+  await page.getByText('Your words are correct').waitFor();
+  await press(page, 'Back');
+}
+
+/** Moves from the list of chats at a former address of the server. Returns the tab at the new one. */
+export async function moveToNewAddress(page) {
+  await press(page, 'Move to the new address');
+  await page.getByRole('heading', { name: 'Move to the new address' }).waitFor();
+  const open = page.locator('.main-pane').getByRole('button', { name: /^Open / });
+  const wordsFirst = page.getByText('Write down your recovery words first');
+  await open.or(wordsFirst).waitFor();
+  if (await wordsFirst.isVisible()) await saveWordsForMove(page);
+  const [tab] = await Promise.all([page.waitForEvent('popup'), open.click()]);
+  await tab.getByRole('heading', { name: 'Move your account here' }).waitFor();
+  await press(tab, 'Continue');
+  await page.getByRole('heading', { name: 'You’ve moved' }).waitFor();
+  return tab;
+}
+
 export const chatRow = (page, text) => page.locator('.list-pane .chat-row', { hasText: text });
 
 export async function openRequest(page, text) {

@@ -57,8 +57,11 @@ export async function openParley(
     }),
     connection: computed((): Connection => {
       const { state, catchingUp, equal, messageDays } = status.value;
-      const { away, homeRemoved } = tables.nodes.get('current') ?? {};
-      const elsewhere = away && { url: away.url, home: base.href, isHomeRemoved: homeRemoved === true };
+      const { away, homeRemoved, newUrl } = tables.nodes.get('current') ?? {};
+      const url = away?.url ?? newUrl;
+      const elsewhere = url
+        ? { url, home: base.href, isHomeRemoved: homeRemoved === true, isNewUrl: url === newUrl }
+        : undefined;
       return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base), elsewhere };
     }),
     conversations: computed(() => user()?.conversations.main.value ?? []),

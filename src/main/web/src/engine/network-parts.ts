@@ -1,7 +1,7 @@
 /** The engine's interface for links and private networks. Only what the first screen needs is loaded with it. */
 import { computed, signal } from '@preact/signals';
 import type { Access, Parley } from '../model';
-import { activeUser } from './base/errors';
+import { activeUser, tolerate } from './base/errors';
 import type { Device } from './device';
 import { codeIn, type PendingLink } from './features/network/pending-link';
 
@@ -9,7 +9,7 @@ const ASK_AGAIN_MS = 3_000;
 
 type NetworkParts = Pick<
   Parley,
-  'access' | 'network' | 'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
+  'access' | 'newUrl' | 'network' | 'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
 >;
 
 export function networkParts(device: Device, link: PendingLink): NetworkParts {
@@ -23,6 +23,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const lost = async () => new (await import('./features/succession/actions')).LostDeviceActions(device);
   const admin = async () => new (await import('./features/network/admin')).AdminActions(user());
   const answered = signal<Access | undefined>(undefined);
+  const newUrl = signal<string | undefined>(undefined);
   /** Once there is a user, the connection to the node stores the answer. */
   async function askAccess(): Promise<void> {
     if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
@@ -31,11 +32,16 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       .catch(() => undefined);
     if (info) answered.value = info.access;
     else device.env.after(ASK_AGAIN_MS, () => void askAccess());
+    if (info?.former_urls)
+      newUrl.value = await import('./sync/node/node-list')
+        .then(({ newUrlIn }) => newUrlIn(device.env, info, device.base.href))
+        .catch(tolerate(device.env));
   }
   void askAccess();
 
   return {
     access: computed(() => stored.get('current')?.access ?? answered.value),
+    newUrl,
     network: computed(() => (device.user.value?.isOutside.value ? undefined : stored.get('current')?.roster)),
     joining: {
       pending: link.code,

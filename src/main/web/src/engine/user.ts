@@ -116,7 +116,6 @@ export class User {
 
   private constructor(
     readonly session: Session,
-    base: URL,
     arrived: (arrival: Arrival) => void,
   ) {
     const end = this.end.signal;
@@ -167,7 +166,7 @@ export class User {
     this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);
     this.progress = new Progress(session, this.conversations, this.backfill);
     this.openChat = new OpenChat(this);
-    this.me = meOf(session, people, base);
+    this.me = meOf(session, people);
     const arrivals = new Arrivals(
       session,
       messages,
@@ -194,7 +193,6 @@ export class User {
     const background = (work: Promise<unknown>): void => loop(activity.track(work));
     const user: User = new User(
       { self: account.address, env: store.env, store, api, background, loop, activity },
-      base,
       arrived,
     );
     background(user.deletions.finish());

@@ -59,6 +59,11 @@ export function hostName(name) {
   return `${name}.${DOMAIN}`;
 }
 
+/** Makes a name unknown to the nodes and commands that start from now on. */
+export function removeHostName(name) {
+  writeFileSync(hosts, readFileSync(hosts, 'utf8').replaceAll(`127.0.0.1 ${name}.${DOMAIN}\n`, ''));
+}
+
 /** A port below those that the system gives to connections, so that it is still free after a restart. */
 async function freePort() {
   for (;;) {

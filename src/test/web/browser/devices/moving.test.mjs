@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parley } from '../../nodes.mjs';
 import { until } from '../../wait.mjs';
-import { chatRow, press, sees, write } from '../user.mjs';
+import { chatRow, press, saveWordsForMove, sees, write } from '../user.mjs';
 import { DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 let a, b, c, ada, ben;
@@ -14,15 +14,7 @@ const composer = page => page.getByRole('textbox', { name: 'Message', exact: tru
 async function beginMove({ page }) {
   await press(page, /^Move to this server/);
   await page.getByText(/Whoever runs .c\.parley\.test.*take over your account/).waitFor();
-  await page.getByText('Write down your recovery words first').waitFor();
-  await page.locator('.main-pane').getByRole('button', { name: 'Save now' }).click();
-  await press(page, 'Show words');
-  const words = (await page.locator('.word-list .name').allTextContents()).join(' ');
-  await press(page, 'I’ve written them down');
-  await page.locator('dialog[open]').getByRole('textbox').fill(words);
-  await press(page, 'Confirm words');
-  await page.getByText('Your words are correct').waitFor();
-  await press(page, 'Back');
+  await saveWordsForMove(page);
   return openTab(page);
 }
 

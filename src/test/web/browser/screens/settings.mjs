@@ -31,6 +31,17 @@ const loseServer = page =>
     window.parley.connection.value = { ...window.parley.connection.value, elsewhere };
   });
 
+const renameServer = page =>
+  page.evaluate(() => {
+    const elsewhere = {
+      home: 'https://chat.riverside.example/',
+      url: 'https://talk.riverside.example/',
+      isNewUrl: true,
+    };
+    window.parley.connection.value = { ...window.parley.connection.value, elsewhere };
+    window.parley.me.value = { ...window.parley.me.value, passkey: { id: 'a', isBackedUp: true, areWordsSaved: true } };
+  });
+
 const move = step => page =>
   page.evaluate(
     step => (window.parley.devices.move.value = { id: 'a', to: 'https://b.riverside.example/', step }),
@@ -63,6 +74,8 @@ export default [
   ['move is due', '', steps(loseServer, see('Move to this server'))],
   ['move without words', '', steps(loseServer, open('move'), see('They aren’t copied'))],
   ['move', '', steps(loseServer, saveWords, open('move'), see('this page deletes its copy'))],
+  ['new address', '', steps(renameServer, see('Move to the new address'))],
+  ['move to a new address', '', steps(renameServer, saveWords, open('move'), see('Your passkey only works'))],
   ['move arrives', '?welcome#move=K7DM', steps(press('Continue'), see('If nothing happens'))],
   ['move waits', '', steps(move('unsent'), transfer({ role: 'old', outcome: 'done' }), see('to finish moving'))],
   ['move asks', '', steps(move('ready'), transfer({ role: 'old', outcome: 'done' }), press('Finish moving'), dialog)],

@@ -38,6 +38,14 @@ export default [
     ),
   ],
   ['plain HTTP', '?welcome', steps(expose, see('isn’t secure'))],
+  [
+    'former address',
+    '?welcome',
+    steps(
+      page => page.evaluate(() => void (window.parley.newUrl.value = 'https://talk.riverside.example/')),
+      see('has a new address'),
+    ),
+  ],
   ['operator', '?welcome#operator', see('manage this server')],
   ['sign in', '?welcome', steps(press('I’m already a member'), see('Welcome back'))],
   ['device code', '?welcome', steps(signIn('Link from another device'), type('Code', 'K7DM'), press('Continue'))],

@@ -149,6 +149,8 @@ export interface NodeList {
   /** The peer id of the page's own node. */
   readonly home: string;
   readonly homeRemoved?: boolean | undefined;
+  /** The base URL that the page's own node has now, if the page is at a former one. */
+  readonly newUrl?: string | undefined;
   readonly nodes: readonly KnownNode[];
   /** The hash of what a node said about the nodes when they were verified. The same words need no second look. */
   readonly claim?: string | undefined;

@@ -6,11 +6,12 @@ import { tolerate } from '../base/errors';
 import { nameOf } from '../protocol/identity';
 import { pictureUrl } from '../protocol/profile-picture';
 import { invitationOf } from '../protocol/urls';
+import { publicUrlOf } from '../sync/node/failover';
 import { identityOf, type People } from '../sync/people';
 import type { Session } from '../sync/session';
 
-export function meOf(session: Session, people: People, base: URL): ReadonlySignal<Me> {
-  const { account, person, nodes, chat, network } = session.store.tables;
+export function meOf(session: Session, people: People): ReadonlySignal<Me> {
+  const { account, person, chat, network } = session.store.tables;
   /** Whether the browser has granted persistent storage. */
   const persists = signal(true);
 
@@ -45,7 +46,7 @@ export function meOf(session: Session, people: People, base: URL): ReadonlySigna
       ...(lockOut && !lockOut.byLink ? { lockOut: 'running' } : lockedOut && { lockOut: 'done' }),
       saved,
       ...(!saved && copyDue()),
-      invitation: invitationOf(address, new URL(nodes.get('current')?.away?.url ?? base)),
+      invitation: invitationOf(address, new URL(publicUrlOf(session))),
     };
   });
 }

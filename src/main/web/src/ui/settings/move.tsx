@@ -4,7 +4,7 @@ import type { DeviceOffer, Me } from '../../model';
 import { Button } from '../components/button';
 import { Page } from '../components/page';
 import { Strip } from '../components/strip';
-import { serverNames } from '../network/elsewhere';
+import { moveTitle, serverNames } from '../network/elsewhere';
 import { isHomeScreenApp } from '../notifications/install';
 import { ErrorMessage, useAction } from '../shared/action';
 import { copyText } from '../shared/clipboard';
@@ -13,7 +13,7 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { CodeCard, ConfirmDevice, Offering } from './link-device';
 
-/** Moves the account to the page of the server in use, which is linked as a new device. */
+/** Moves the account to the page of the server in use, or to its new address, which is linked as a new device. */
 export function Move({ me }: { me: Me }): JSX.Element {
   const { elsewhere } = useParley().connection.value;
   if (!elsewhere)
@@ -25,10 +25,10 @@ export function Move({ me }: { me: Me }): JSX.Element {
   const names = serverNames(elsewhere);
   const Way = isHomeScreenApp() ? ToApp : ToTab;
   return (
-    <Page title={t('move')}>
+    <Page title={moveTitle(elsewhere)}>
       <p class="page-intro quiet">{t('move.text', names)}</p>
-      <Strip>{t('move.risk', names)}</Strip>
-      {/* A passkey does not work at the other address. */}
+      {!elsewhere.isNewUrl && <Strip>{t('move.risk', names)}</Strip>}
+      {me.passkey && <Strip icon="info">{t('move.passkey', names)}</Strip>}
       {me.saved && me.passkey?.areWordsSaved !== false ? (
         <Offering key={elsewhere.url} purpose="move">
           {offer => <Way offer={offer} url={elsewhere.url} other={names.other} />}

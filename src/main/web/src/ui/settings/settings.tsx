@@ -9,7 +9,7 @@ import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { showInviteSheet } from '../links/show-sheets';
 import { LostDevice } from '../lost/lost-device';
-import { serverNames } from '../network/elsewhere';
+import { moveTitle, serverNames } from '../network/elsewhere';
 import { NetworkCard } from '../network/settings-card';
 import { InstallRow } from '../notifications/install-row';
 import { NotificationRows } from '../notifications/settings-rows';
@@ -77,7 +77,9 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <StorageRow />
         <BackupRow />
         <InstallRow />
-        {elsewhere && <PageRow page="move" icon="refresh" label={t('move')} detail={serverNames(elsewhere).other} />}
+        {elsewhere && (
+          <PageRow page="move" icon="refresh" label={moveTitle(elsewhere)} detail={serverNames(elsewhere).other} />
+        )}
         <PageRow page="advanced" icon="sliders" label={t('advanced')} />
         <PageRow page="help" icon="help" label={t('help')} />
       </Card>

@@ -6,7 +6,7 @@ import { Button } from '../components/button';
 import { FlagOf, FlagRow, Logo } from '../components/flag';
 import { Form } from '../components/form';
 import { Strip } from '../components/strip';
-import { openedLink } from '../links/opened-link';
+import { isCreatingAccount, openedLink } from '../links/opened-link';
 import { PasteButton, PasteField } from '../links/paste-field';
 import { isHomeScreenApp } from '../notifications/install';
 import { useAction } from '../shared/action';
@@ -24,6 +24,7 @@ import { useNewcomer } from './newcomer';
 import { needsOtherBrowser, OtherBrowser } from './other-browser';
 
 const SignIn = lazy(async () => (await import('./sign-in')).SignIn);
+const NewAddress = lazy(async () => (await import('./new-address')).NewAddress);
 const FromDevice = lazy(async () => (await import('./from-device')).FromDevice);
 
 /** The first screen: a name is enough, or in a private network a name and a link. */
@@ -42,6 +43,9 @@ export function Welcome(): JSX.Element {
     setSigningIn(true);
   };
   const inviter = at.at === 'invited' && !isPrivate && !link ? at.by : undefined;
+  const newUrl = parley.newUrl.value;
+  if (newUrl && !signingIn && at.at !== 'joining' && !isCreatingAccount.value)
+    return <NewAddress url={newUrl} onSignIn={signIn} />;
   if (!link && needsOtherBrowser()) return <OtherBrowser link={inviter && linkOf(inviter)} />;
   if (inviter) return <Invitation by={inviter} />;
   if (at.at === 'joining') return <FromDevice link={at.link} onBack={() => replace({ at: 'list' })} />;

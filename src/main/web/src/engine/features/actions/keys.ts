@@ -15,6 +15,7 @@ import { keyOf, NO_IDENTITY } from '../../protocol/identity';
 import { addressOf } from '../../protocol/signing';
 import { originOf } from '../../protocol/urls';
 import type { Account as Stored, Transfer } from '../../store/documents';
+import { publicUrlOf } from '../../sync/node/failover';
 import { isSecretOf } from '../../sync/e2ee/own-key';
 import type { OwnIdentity } from '../../sync/own-identity';
 import { identityOf, type People } from '../../sync/people';
@@ -151,11 +152,12 @@ export class KeyActions {
 
   async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
     this.requireSafePage();
-    const { api } = activeUser(this.device.user.peek()).session;
+    const { session } = activeUser(this.device.user.peek());
+    const url = publicUrlOf(session);
     const { transfer, settings } = this.device.store.tables;
     const [id, history] = [hex(this.device.env.random(16)), hex(this.device.env.random(32))];
-    const movesTo = purpose === 'move' ? api.url : undefined;
-    return Offer.start(new URL(api.url), api, purpose, async () => {
+    const movesTo = purpose === 'move' ? url : undefined;
+    return Offer.start(new URL(url), session.api, purpose, async () => {
       await transfer.change(id, old => old ?? { ...newTransfer('old', history, this.device.env.now()), movesTo });
       const { key, secret } = this.stored;
       const backup = purpose === 'link' && writeBackup(this.stored, this.device.base);

@@ -7,6 +7,7 @@ import { DAY } from '../../base/time';
 import { writeTerms } from '../../protocol/terms';
 import { isAddress } from '../../protocol/wire';
 import type { ListedRoster } from '../../store/documents';
+import { publicUrlOf } from '../../sync/node/failover';
 import type { Groups } from '../../sync/groups';
 import type { Roster } from '../../sync/roster';
 import { awaitFriend, checkLinks, type FriendParts } from './friends';
@@ -111,14 +112,14 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   }
 
   poster(): Promise<string | undefined> {
-    const { env, api } = this.session;
+    const { env } = this.session;
     return explained(env, async () =>
       (await this.parts.roster.verify())
         .approvalLinks(env.now())
         .filter(({ isLive }) => isLive)
         .map(({ address, expires }) => this.posterAt(address, expires))
         .find(Boolean)
-        ?.url(api.url),
+        ?.url(publicUrlOf(this.session)),
     );
   }
 
@@ -131,10 +132,13 @@ export class LinkActions implements Omit<Links, 'revoke'> {
 
   forPoster(): Promise<string> {
     return explained(this.session.env, async () => {
-      const { env, api } = this.session;
+      const { env } = this.session;
       await this.parts.roster.verify();
       await this.renewPoster();
-      return (await this.poster()) ?? (await this.addPoster(Math.round(env.now() + POSTER_DAYS * DAY))).url(api.url);
+      return (
+        (await this.poster()) ??
+        (await this.addPoster(Math.round(env.now() + POSTER_DAYS * DAY))).url(publicUrlOf(this.session))
+      );
     });
   }
 
@@ -225,7 +229,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     const person = (one: Address) => this.parts.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
     const { admin, approval } = invitation;
-    const url = (approval ? this.posterAt(address, expires) : this.ownLink(invitation))?.url(this.session.api.url);
+    const url = (approval ? this.posterAt(address, expires) : this.ownLink(invitation))?.url(publicUrlOf(this.session));
     return {
       id: address,
       leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : admin ? 'admin' : approval ? 'poster' : 'people',

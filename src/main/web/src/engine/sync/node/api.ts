@@ -28,6 +28,9 @@ export interface NodeInfo {
   /** The peer id to sign for. With siblings it need not be that of the node that has answered. */
   readonly peer_id: string;
   readonly has_siblings?: boolean;
+  /** Both only if the node had another URL before. */
+  readonly url?: string;
+  readonly former_urls?: readonly string[];
   readonly version: string;
   readonly access?: Access;
   readonly message_days?: number;

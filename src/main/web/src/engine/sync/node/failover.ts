@@ -19,9 +19,18 @@ const [SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS] = [15_000, 300_000];
 const HEAD_START_MS = 1_500;
 const PROBE_MS = 10_000;
 
-/** The nodes at which the page at `base` may go on. */
-export const othersIn = (list: NodeList | undefined, base: string): KnownNode[] =>
-  list?.nodes.filter(({ url, peer }) => peer !== list.home && url !== base) ?? [];
+/** Where the page at `base` may go on: at the new URL of its own node, and at the other nodes. */
+export function othersIn(list: NodeList | undefined, base: string): KnownNode[] {
+  if (!list) return [];
+  const renamed = list.newUrl && !list.homeRemoved ? [{ url: list.newUrl, peer: list.home }] : [];
+  return [...renamed, ...list.nodes.filter(({ url, peer }) => peer !== list.home && url !== base)];
+}
+
+/** The base URL for links and for a move: that of the node in use, and never a former one. */
+export const publicUrlOf = ({ api, store }: Session): string => {
+  const list = store.tables.nodes.get('current');
+  return list?.away?.url ?? list?.newUrl ?? api.base;
+};
 
 /** A node that refuses the user works: the others would answer the same. */
 const isFailure = (e: unknown): boolean => !(e instanceof ApiError) || e.status >= 500 || e.code === 'wrong_node';
@@ -56,6 +65,7 @@ export class Failover {
    */
   start(switched: () => void): () => void {
     const peer = computed(() => this.table.get('current')?.away?.peer);
+    const listedUrl = computed(() => this.network.nodes.value?.find(node => node.this)?.url);
     let last = peer.peek();
     const stops = [
       effect(() => {
@@ -63,6 +73,7 @@ export class Failover {
         last = peer.value;
       }),
       this.network.nodes.subscribe(nodes => nodes && this.learn(() => this.learnRoster(nodes))),
+      listedUrl.subscribe(url => url && this.learn(() => this.askIfRenamed(url))),
       whileDue(
         this.session,
         computed(() => peer.value !== undefined),
@@ -84,6 +95,7 @@ export class Failover {
     if (api.isAway) return;
     if (this.others.length > 0 && !this.isHome(info.peer_id)) await this.check();
     if (api.isAway) throw new Unreachable('another node has the address');
+    this.learn(() => this.learnNewUrl(info));
     if (info.access !== 'private') this.learn(() => this.learnSetting(info));
   }
 
@@ -181,6 +193,21 @@ export class Failover {
     this.session.activity.track(this.learning.run(work)).catch(tolerate(this.session.env));
   }
 
+  /** A node lists its new URL when it has a certificate for that, which may be long after the page has connected. */
+  private async askIfRenamed(listed: string): Promise<void> {
+    const { api } = this.session;
+    if (api.isAway || !api.base.startsWith('https:') || api.base.startsWith(listed)) return;
+    await this.learnNewUrl(await api.node(true));
+  }
+
+  /** Only the page's own node is believed, for the user's keys go to that URL in a move. */
+  private async learnNewUrl(info: NodeInfo): Promise<void> {
+    const { api, env } = this.session;
+    const newUrl = info.former_urls && (await (await import('./node-list')).newUrlIn(env, info, api.base));
+    if (newUrl === this.list?.newUrl || api.isAway) return;
+    await this.table.change('current', old => ({ home: info.peer_id, nodes: [], ...old, newUrl }));
+  }
+
   /** In an open network only the page's own node is believed: the user trusts it already, for it serves the page. */
   private async learnSetting({ peer_id: home, other_nodes: listed }: NodeInfo): Promise<void> {
     if (!listed?.length && !this.list) return;
@@ -203,10 +230,10 @@ export class Failover {
     await this.keep({ network, home, ...verified, claim: isWhole ? claim : undefined });
   }
 
-  private async keep(learned: Omit<NodeList, 'away' | 'switched'>): Promise<void> {
+  private async keep(learned: Omit<NodeList, 'newUrl' | 'away' | 'switched'>): Promise<void> {
     const { base } = this.session.api;
     const merge = (old: NodeList | undefined): NodeList => {
-      const list = { ...learned, away: old?.away, switched: old?.switched };
+      const list = { ...learned, newUrl: old?.newUrl, away: old?.away, switched: old?.switched };
       const others = othersIn(list, base);
       const stays = others.find(({ peer }) => peer === list.away?.peer);
       if (stays) return stays.url === list.away!.url ? list : withNode(list, stays, base, this.session.env.now());

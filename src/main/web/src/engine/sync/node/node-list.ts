@@ -3,6 +3,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js';
 import type { Address, ChatId } from '../../../model';
 import { originOf } from '../../protocol/urls';
 import { hex, uint, unbase64 } from '../../base/bytes';
+import { type Environment, timeoutSignal } from '../../base/environment';
 import { tolerate } from '../../base/errors';
 import type { Op } from '../../protocol/group';
 import { keepValid } from '../../base/pace';
@@ -11,7 +12,7 @@ import type { Session } from '../session';
 import { addressOfPoint } from '../../protocol/signing';
 import type { KnownNode, NodeList } from '../../store/documents';
 import { checkIdentity, checkOp, isPeerId, opOf, require, type WireIdentity, type WireOp } from '../../protocol/wire';
-import type { NodeInfo } from './api';
+import { jsonOf, type NodeInfo, Unreachable } from './api';
 
 /** All of them are asked at once when the node in use fails. */
 const MAX_NODES = 32;
@@ -19,6 +20,7 @@ const MAX_NODES = 32;
 const MAX_IDENTITIES = 256;
 const OPS_PAGE = 500;
 const MAX_OPS_PAGES = 200;
+const NEW_URL_TIMEOUT_MS = 10_000;
 
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const PEER_ID_BYTES = 39;
@@ -53,6 +55,23 @@ export function configuredNodes(listed: NodeInfo['other_nodes'] = [], base: stri
     const usable = baseOf(url, base);
     return usable && isPeerId(peer) ? { url: usable, peer } : [];
   });
+}
+
+/**
+ * The node's new base URL, if the page at `base` is at a former one. Fails unless the node answers there too, so that
+ * nobody is sent to a mistyped name.
+ */
+export async function newUrlIn(env: Environment, info: NodeInfo, base: string): Promise<string | undefined> {
+  const url = baseOf(info.url, base);
+  if (!url || url === base || !info.former_urls?.some(former => baseOf(former, base) === base)) return undefined;
+  const signal = timeoutSignal(env, NEW_URL_TIMEOUT_MS);
+  const response = await fetch(`${url}node`, { cache: 'no-store', credentials: 'omit', signal }).catch(cause =>
+    Promise.reject(new Unreachable('no answer at the new address', { cause })),
+  );
+  const there = await jsonOf<NodeInfo | null>(response);
+  const isSame = there?.peer_id === info.peer_id || (info.has_siblings && there?.url === info.url);
+  if (!isSame) throw new Unreachable('another node has the new address');
+  return url;
 }
 
 function urlIn(blob: Uint8Array): string | undefined {
