@@ -38,6 +38,11 @@ class DebianPackageTest {
   private static final String DPKG =
       "dpkg --root=$DPKG_ROOT --log=/dev/null --force-not-root,script-chrootless,depends,bad-path ";
 
+  /** As dpkg-reconfigure does it, which works only for root. */
+  private static final String RECONFIGURE =
+      "echo FSET parley/domain seen false | debconf-communicate && DEBCONF_RECONFIGURE=1"
+          + " $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0";
+
   @TempDir static Path built;
   @TempDir Path root;
 
@@ -146,16 +151,48 @@ class DebianPackageTest {
     run(DPKG + "-i new.deb", "");
     assertThat(settings).hasContent(mine.formatted("  domain='old.example.org' # since May"));
 
-    // As dpkg-reconfigure does it, which works only for root.
-    String reconfigure =
-        "echo FSET parley/domain seen false | debconf-communicate && DEBCONF_RECONFIGURE=1"
-            + " $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0";
-    assertThat(run(reconfigure, "203.0.113.7\n")).doesNotContain("Link for a node");
+    assertThat(run(RECONFIGURE, "203.0.113.7\n")).doesNotContain("Link for a node");
     assertThat(settings).hasContent(mine.formatted("domain = \"203.0.113.7\""));
-    assertThat(run(reconfigure, "\n")).contains("It is 203.0.113.7 now");
+    assertThat(run(RECONFIGURE, "\n")).contains("It is 203.0.113.7 now");
     assertThat(settings).hasContent(mine.formatted("domain = \"203.0.113.7\""));
-    run(reconfigure, "none\n");
+    run(RECONFIGURE, "none\n");
     assertThat(settings).hasContent(mine.formatted("domain = \"\""));
+  }
+
+  @Test
+  void a_domain_that_people_use_changes_only_if_the_admin_agrees() throws Exception {
+    installWithWorkingDomain("DONE");
+
+    assertThat(run(RECONFIGURE, "talk.example.org\n\n"))
+        .contains("from chat.example.org to talk.example.org", "old DNS record", "Passkeys");
+    assertThat(run(RECONFIGURE, "none\nno\n")).contains("Remove the domain chat.example.org?");
+    assertThat(activeSettings()).contains("domain = \"chat.example.org\"");
+
+    run(RECONFIGURE, "talk.example.org\nyes\n");
+    assertThat(activeSettings()).contains("domain = \"talk.example.org\"");
+
+    // The last answer is not the next default.
+    run(RECONFIGURE, "other.example.org\n\n");
+    assertThat(activeSettings()).contains("domain = \"talk.example.org\"");
+
+    // The new name has never worked.
+    assertThat(run(RECONFIGURE, "chat.example.org\n")).doesNotContain("Change the domain");
+    assertThat(activeSettings()).contains("domain = \"chat.example.org\"");
+  }
+
+  @Test
+  void before_the_first_admin_the_domain_changes_without_a_question() throws Exception {
+    installWithWorkingDomain("AWAITING_ADMIN");
+
+    assertThat(run(RECONFIGURE, "talk.example.org\n")).doesNotContain("Change the domain");
+
+    assertThat(activeSettings()).contains("domain = \"talk.example.org\"");
+  }
+
+  private void installWithWorkingDomain(String stage) throws Exception {
+    run(DPKG + "-i new.deb", "chat.example.org\n\n");
+    write(root.resolve("var/lib/parley/public-urls"), "https://chat.example.org\n");
+    write(root.resolve("var/lib/parley/network.json"), "{\"stage\": \"" + stage + "\"}");
   }
 
   @Test
