@@ -1,5 +1,5 @@
-# A tag such as v0.1.0 publishes the files of .ci/release and an image. Only the last job may write, and it runs no
-# code from the repository or its dependencies.
+# A tag such as v0.1.0 publishes the files of .ci/release, an image and, if the variable APT_URL is set, an apt
+# repository. The jobs that may write run no code from the repository or its dependencies.
 name: Release
 
 on:
@@ -8,6 +8,9 @@ on:
 
 permissions:
   contents: read
+
+# One at a time, so that an older apt repository cannot replace a newer one.
+concurrency: release
 
 defaults:
   run:
@@ -69,6 +72,9 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: .ci/release
+        env:
+          APT_URL: ${{ vars.APT_URL }}
+          APT_PUBLIC_KEY: ${{ vars.APT_PUBLIC_KEY }}
       - name: Install the package and start a node
         run: |
           sudo DEBIAN_FRONTEND=noninteractive apt-get install -y ./target/release/*.deb
@@ -134,3 +140,43 @@ jobs:
           [[ $GITHUB_REF_NAME != *-* ]] || options+=(--prerelease)
           changes=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/src/main/resources/docs/reference/changes.md
           gh release create "$GITHUB_REF_NAME" "${options[@]}" --notes "[What has changed]($changes)" files/*
+
+  # Only this job gets the private key. It builds nothing, so no dependency runs here.
+  sign-apt:
+    needs: publish
+    if: vars.APT_URL != ''
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    environment: apt
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: source .ci/install && install_missing apt-utils gpg gpg-agent gpgv
+      # GitHub Pages takes 1 GB, and each release has two packages of 70 MB.
+      - name: Download the packages of this release and of the three highest stable ones
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release list --exclude-drafts --exclude-pre-releases --limit 1000 --json tagName --jq '.[].tagName' |
+            sort --version-sort | tail -n 3 >tags
+          echo "$GITHUB_REF_NAME" >>tags
+          sort --unique tags | xargs -n 1 gh release download --pattern '*.deb' --dir packages
+      - run: .ci/make-apt site packages/*.deb
+        env:
+          APT_PUBLIC_KEY: ${{ vars.APT_PUBLIC_KEY }}
+          APT_SIGNING_KEY: ${{ secrets.APT_SIGNING_KEY }}
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: site
+
+  publish-apt:
+    needs: sign-apt
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    environment: github-pages
+    permissions:
+      pages: write
+      id-token: write
+    steps:
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

@@ -89,15 +89,21 @@ add_dns_record() {
   eventually at internet curl -f -d "{\"host\": \"$1.\", \"addresses\": [\"$2\"]}" http://127.0.0.1:8055/add-a
 }
 
-# A minimal Debian that trusts Pebble and asks it for certificates. It is downloaded once.
-make_machine() {
-  local base=${XDG_CACHE_HOME:-$HOME/.cache}/parley-debian/${SUITE:-bookworm} root=$work/$1
+# A minimal Debian, in the directory $base. It is downloaded once.
+make_base() {
+  base=${XDG_CACHE_HOME:-$HOME/.cache}/parley-debian/${SUITE:-bookworm}
   if [[ ! -d $base ]]; then
     rm -rf --one-file-system "$base.new"
     mkdir -p "$base.new"
     debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,ca-certificates "${base##*/}" "$base.new" >/dev/null
     mv "$base.new" "$base"
   fi
+}
+
+# A copy of it that trusts Pebble and asks it for certificates.
+make_machine() {
+  local root=$work/$1
+  make_base
   cp -a "$base" "$root"
   echo "$1" >"$root/etc/hostname"
   echo "127.0.0.1 localhost $1" >"$root/etc/hosts"

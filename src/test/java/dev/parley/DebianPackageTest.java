@@ -83,6 +83,25 @@ class DebianPackageTest {
   }
 
   @Test
+  void without_a_repository_it_has_no_files_for_apt() throws Exception {
+    assertThat(run("dpkg-deb --contents new.deb", "")).doesNotContain("/etc/apt", "keyrings");
+  }
+
+  @Test
+  void a_repository_needs_an_address_and_a_key_that_is_public() {
+    String url = "https://apt.example.org";
+    String key = "-----BEGIN PGP PUBLIC KEY BLOCK-----\n";
+    String both = key + key.replace("PUBLIC", "PRIVATE");
+
+    assertThatThrownBy(() -> pack("1.0", "no.deb", Map.of("APT_PUBLIC_KEY", key)))
+        .hasMessageContaining("APT_URL is not a URL");
+    assertThatThrownBy(() -> pack("1.0", "no.deb", Map.of("APT_URL", url)))
+        .hasMessageContaining("APT_PUBLIC_KEY is not a public key");
+    assertThatThrownBy(() -> pack("1.0", "no.deb", Map.of("APT_URL", url, "APT_PUBLIC_KEY", both)))
+        .hasMessageContaining("APT_PUBLIC_KEY is not a public key");
+  }
+
+  @Test
   void it_asks_until_the_answers_are_valid_and_starts_the_node() throws Exception {
     String typed = "a\"b.org\n https://Chat.Example.org/ \nnonsense\n" + LINK + "\n";
 
@@ -236,11 +255,18 @@ class DebianPackageTest {
   }
 
   private static void pack(String version, String file) throws Exception {
+    pack(version, file, Map.of());
+  }
+
+  private static void pack(String version, String file, Map<String, String> apt) throws Exception {
     Path tree = built.resolve("tree-" + file);
     write(tree.resolve("parley"), version);
     write(tree.resolve("runtime/lib/libjava.so"), "GLIBC_2.17 GLIBC_2.9");
     String out = built.resolve(file).toString();
-    Programs.run(new ProcessBuilder(".ci/make-deb", tree.toString(), version, "all", out));
+    ProcessBuilder make = new ProcessBuilder(".ci/make-deb", tree.toString(), version, "all", out);
+    make.environment().keySet().removeIf(name -> name.startsWith("APT_"));
+    make.environment().putAll(apt);
+    Programs.run(make);
   }
 
   private static Path write(Path file, String text) throws IOException {
