@@ -237,7 +237,7 @@ final class ApiFactory {
   /** The verticles that work in the background: health checks, notifications, the roster. */
   List<Deployable> backgroundVerticles() {
     List<Deployable> verticles = new ArrayList<>();
-    HealthMonitor monitor = new HealthMonitor(options.exposesMetrics(), members::lacksNode);
+    HealthMonitor monitor = new HealthMonitor(members::lacksNode);
     verticles.add(
         new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel, certificates));
     if (push.isOn()) {

@@ -16,18 +16,15 @@ public final class HealthMonitor {
   private final RecentCounts counts = new RecentCounts();
   private final DiskForecast disk = new DiskForecast();
   private final PeerLog peers = new PeerLog();
-  private final boolean exposesMetrics;
   private final BooleanSupplier isRemoved;
   private Map<Code, Problem> problems = Map.of();
   private Observation now;
 
   /**
-   * @param exposesMetrics whether the metrics have a listener that other machines can reach
    * @param isRemoved whether the node has the roster of a private network that does not list it
    */
-  public HealthMonitor(boolean exposesMetrics, BooleanSupplier isRemoved) {
+  public HealthMonitor(BooleanSupplier isRemoved) {
     this.isRemoved = isRemoved;
-    this.exposesMetrics = exposesMetrics;
   }
 
   /** Adds an observation. Call it every ten seconds, and before any other method. */
@@ -67,13 +64,6 @@ public final class HealthMonitor {
     NetworkChecks.strangers(now.network(), found);
     NetworkChecks.peers(now, peers(), found);
     NetworkChecks.forgedRecords(counts.forgedRecords(), found);
-    if (exposesMetrics) {
-      found.add(
-          Finding.of(
-              Code.METRICS_EXPOSED,
-              "http.metrics_listen is not a loopback address. Anybody who reaches it sees how much"
-                  + " the node is used, and the ids of its peers."));
-    }
     return found;
   }
 

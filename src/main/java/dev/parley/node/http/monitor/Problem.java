@@ -207,13 +207,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Any node may join",
         "Make the network private, or list the peer ids of your nodes in p2p.allow_peers, unless a"
             + " firewall keeps others out.",
-        "run/network#what-a-stranger-can-do"),
-    METRICS_EXPOSED(
-        Level.NOTE,
-        "The metrics are open to other machines",
-        "Use 127.0.0.1 in http.metrics_listen, unless a firewall or a private network keeps"
-            + " strangers out.",
-        "run/monitor#metrics");
+        "run/network#what-a-stranger-can-do");
 
     private final Level level;
     private final String title;

@@ -25,7 +25,7 @@ class HealthMonitorTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
   private static final long HOUR = 60 * MINUTE;
 
-  private HealthMonitor monitor = new HealthMonitor(false, () -> false);
+  private final HealthMonitor monitor = new HealthMonitor(() -> false);
   private String address = "/ip4/192.0.2.1/tcp/4001/p2p/x";
   private boolean openToStrangers;
   private long now = 1_767_225_600_000L;
@@ -258,13 +258,6 @@ class HealthMonitorTest {
     openToStrangers = true;
     observe();
     assertThat(monitor.summary()).startsWith("This node is well. Any node may join.");
-  }
-
-  @Test
-  void metrics_that_other_machines_can_reach_are_noted() {
-    monitor = new HealthMonitor(true, () -> false);
-    observe();
-    assertThat(codes()).containsExactly(Code.METRICS_EXPOSED);
   }
 
   private List<Code> codes() {
