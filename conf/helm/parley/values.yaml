@@ -18,13 +18,14 @@ image:
   pullSecrets: []
 
 # The volume of each node. "" is the cluster's default storage class.
+# Kubernetes refuses a plain upgrade that changes storage or backups: see "Change the volumes" in the documentation.
 storage:
   size: 20Gi
   className: ""
 
 # A second volume for each node, on which it makes a backup each day.
 backups:
-  enabled: false
+  enabled: true
   size: 40Gi
   className: ""
 
