@@ -1,7 +1,7 @@
 # docker build -f conf/Dockerfile -t parley .
 # docker run -p 80:80 -p 443:443 -v parley-data:/data -e PARLEY_DOMAIN=chat.example.org parley
 # The node gets a certificate and prints a link for its first admin: see src/main/resources/docs/run/install.md.
-# src/test/docker/run tries these steps without Docker.
+# src/test/docker/run builds and runs the last stage with Podman.
 
 FROM debian:trixie-slim AS build
 RUN apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless maven nodejs npm zip
