@@ -41,11 +41,17 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires soon: parley doctor says why it is not renewed."
       - alert: ParleyBackupOld
-        expr: time() - (parley_backup_timestamp_seconds > 0) > 2 * 86400
+        expr: time() - (parley_survival_timestamp_seconds{fact="backup"} > 0) > 2 * 86400
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "The last backup of {{ $labels.instance }} is more than two days old."
+      - alert: ParleyNetworkAtRisk
+        expr: parley_survival_risk == 2
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "One bad day could end the network of {{ $labels.instance }} ({{ $labels.fact }}): parley doctor says what to do."
       - alert: ParleyInternalErrors
         expr: increase(parley_http_refusals_total{code="internal"}[5m]) > 0
         labels: { severity: warning }

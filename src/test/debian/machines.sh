@@ -8,7 +8,7 @@
 world=parley-$$
 work=$(mktemp -d /var/tmp/parley-debian.XXXXXX)
 started=()
-declare -A init
+declare -A init booted
 
 # at PLACE COMMAND: runs a program of this machine in the network of that place.
 at() {
@@ -89,22 +89,30 @@ add_dns_record() {
   eventually at internet curl -f -d "{\"host\": \"$1.\", \"addresses\": [\"$2\"]}" http://127.0.0.1:8055/add-a
 }
 
+remove_dns_record() {
+  at internet curl -fsS -d "{\"host\": \"$1.\"}" http://127.0.0.1:8055/clear-a
+}
+
 # A minimal Debian, in the directory $base. It is downloaded once.
 make_base() {
   base=${XDG_CACHE_HOME:-$HOME/.cache}/parley-debian/${SUITE:-bookworm}
-  if [[ ! -d $base ]]; then
-    rm -rf --one-file-system "$base.new"
+  if [[ ! -x $base/usr/bin/sudo ]]; then
+    rm -rf --one-file-system "$base" "$base.new"
     mkdir -p "$base.new"
-    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,ca-certificates "${base##*/}" "$base.new" >/dev/null
+    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,ca-certificates,sudo,restic,cron \
+      "${base##*/}" "$base.new" >/dev/null
     mv "$base.new" "$base"
   fi
 }
 
-# A copy of it that trusts Pebble and asks it for certificates.
+# A copy of it that trusts Pebble and asks it for certificates. Its disk is small enough to be filled.
 make_machine() {
   local root=$work/$1
   make_base
-  cp -a "$base" "$root"
+  mkdir -p "$root"
+  mount -t tmpfs -o size=3G,mode=755 "disk-$1" "$root"
+  cp -a "$base/." "$root"
+  rm "$root/etc/apt/sources.list"
   echo "$1" >"$root/etc/hostname"
   echo "127.0.0.1 localhost $1" >"$root/etc/hosts"
   echo "nameserver 203.0.113.1" >"$root/etc/resolv.conf"
@@ -138,9 +146,22 @@ boot() {
       ${keep_unit:+"$keep_unit"} --resolv-conf=off --console=passive --network-namespace-path="/run/netns/$world-$1"
   ) &>"$work/$1.log" &
   started+=($!)
+  booted[$1]=$!
   eventually pgrep --parent $! --exact systemd
   init[$1]=$(pgrep --parent $! --exact systemd)
   eventually on "$1" 'systemctl is-active multi-user.target'
+}
+
+# Cuts the power, and throws the disk away.
+destroy() {
+  local root
+  kill -KILL "${init[$1]}"
+  unset "init[$1]"
+  wait "${booted[$1]}" || true
+  umount --lazy "$work/$1"
+  for root in $(cgroup_roots); do
+    [[ ! -d $root/$world-$1 ]] || eventually find "$root/$world-$1" -depth -type d -delete
+  done
 }
 
 stop_world() {
@@ -153,5 +174,6 @@ stop_world() {
       [[ ! -d $root/$world-$place ]] || find "$root/$world-$place" -depth -type d -delete
     done
   done
+  for place in server home plain; do umount --lazy "$work/$place" 2>/dev/null || true; done
   rm -rf --one-file-system "$work"
 }

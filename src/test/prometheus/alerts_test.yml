@@ -112,9 +112,9 @@ tests:
         exp_alerts: []
   - interval: 1m
     input_series:
-      - series: 'parley_backup_timestamp_seconds{instance="a"}'
+      - series: 'parley_survival_timestamp_seconds{fact="backup",instance="a"}'
         values: '3600x3100'
-      - series: 'parley_backup_timestamp_seconds{instance="never"}'
+      - series: 'parley_survival_timestamp_seconds{fact="backup",instance="never"}'
         values: '0x3100'
     alert_rule_test:
       - eval_time: 48h
@@ -123,9 +123,25 @@ tests:
       - eval_time: 50h
         alertname: ParleyBackupOld
         exp_alerts:
-          - exp_labels: { instance: "a", severity: "warning" }
+          - exp_labels: { instance: "a", fact: "backup", severity: "warning" }
             exp_annotations:
               summary: "The last backup of a is more than two days old."
+  - interval: 1m
+    input_series:
+      - series: 'parley_survival_risk{instance="a",fact="root_key"}'
+        values: '2x90'
+      - series: 'parley_survival_risk{instance="a",fact="admins"}'
+        values: '1x90'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ParleyNetworkAtRisk
+        exp_alerts: []
+      - eval_time: 70m
+        alertname: ParleyNetworkAtRisk
+        exp_alerts:
+          - exp_labels: { instance: "a", fact: "root_key", severity: "warning" }
+            exp_annotations:
+              summary: "One bad day could end the network of a (root_key): parley doctor says what to do."
   - interval: 1m
     input_series:
       - series: 'parley_http_refusals_total{instance="a",code="internal"}'

@@ -46,6 +46,7 @@ export interface View {
 export interface NodeState {
   readonly state: 'well' | 'attention' | 'failing';
   readonly problems: readonly NodeProblem[];
+  readonly survival: readonly SurvivalFact[];
   readonly node: {
     readonly peer_id: string;
     readonly version: string;
@@ -66,8 +67,7 @@ export interface NodeState {
     readonly files_missing: number;
     readonly full_in_ms: number | null;
   };
-  /** Null if there was none; missing while the store does not answer. */
-  readonly last_backup?: Time | null;
+
   readonly join: readonly string[];
   readonly check: StoreCheck | null;
 }
@@ -87,6 +87,15 @@ export interface NodeProblem {
   readonly remedy: string;
   /** The path of a page of the documentation, without the node's prefix. */
   readonly help: string | null;
+}
+
+/** One answer to the question whether the network would survive a bad day. */
+export interface SurvivalFact {
+  readonly code: 'admins' | 'nodes' | 'backup' | 'copy' | 'root_key' | 'restore' | 'version';
+  readonly risk: 'ok' | 'note' | 'warning';
+  readonly text: string;
+  readonly step: string | null;
+  readonly help: string;
 }
 
 export interface Peer {

@@ -2,7 +2,8 @@
 //   node installed.mjs PROFILE found LINK          becomes the first admin, makes a group, and prints its link
 //   node installed.mjs PROFILE answer SEEN TEXT    waits for a message in that group, and answers
 //   node installed.mjs PROFILE move OLD NEW        moves from the server's former URL to its new one
-// `answer` opens the URL in the variable ADDRESS, by default https://chat.example.org.
+//   node installed.mjs PROFILE return LINK         comes back with a new account, by the link that replaces her old one
+// The variables ADDRESS and GROUP say where she chats.
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { PHONE } from './browser.mjs';
@@ -39,8 +40,8 @@ async function found(link) {
 }
 
 async function answer(seen, text) {
-  await page.goto(process.env.ADDRESS ?? 'https://chat.example.org');
-  await chatRow(page, 'Rowing club').click();
+  await page.goto(process.env.ADDRESS);
+  await chatRow(page, process.env.GROUP).click();
   await sees(page, seen);
   await write(page, text);
   await page
@@ -49,15 +50,22 @@ async function answer(seen, text) {
     .waitFor();
 }
 
+async function comeBack(link) {
+  await page.goto(link);
+  await page.getByLabel('Your name').fill('Ada');
+  await page.getByLabel('Your name').press('Enter');
+  await chatRow(page, 'General').waitFor();
+}
+
 async function move(from, to) {
   await page.goto(from);
   const tab = await moveToNewAddress(page);
   assert.equal(new URL(tab.url()).origin, new URL(to).origin);
-  await chatRow(tab, 'Rowing club').waitFor();
+  await chatRow(tab, process.env.GROUP).waitFor();
 }
 
 try {
-  await { found, answer, move }[action](...words);
+  await { found, answer, move, return: comeBack }[action](...words);
 } catch (error) {
   console.error('The page shows:', await page.locator('body').innerText());
   throw error;

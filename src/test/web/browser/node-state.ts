@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { Refusal } from 'model';
-import type { Authors, NodeState, Operator, Peer, View } from 'operator';
+import type { Authors, NodeState, Operator, Peer, View, SurvivalFact } from 'operator';
 import { ada } from './people';
 
 export const SELF = '16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW';
@@ -32,6 +32,10 @@ const peer = (id: string, now: number, about: Partial<Peer>): Peer => ({
   ...about,
 });
 
+function fine(code: SurvivalFact['code'], text: string): SurvivalFact {
+  return { code, risk: 'ok', text, step: null, help: '/docs/run/bad-days' };
+}
+
 /** A node that is well, among three others. */
 export function well(now: number): NodeState {
   return {
@@ -57,7 +61,14 @@ export function well(now: number): NodeState {
     messages: { total: 1_203_344, per_minute: 1_204 },
     commit_ms: { median: 2.1, p99: 9.8 },
     disk: { used: 41e9, free: 380e9, purged: 12e6, files_missing: 25e6, full_in_ms: 210 * DAY },
-    last_backup: now - DAY / 8,
+    survival: [
+      fine('admins', 'The network has 2 admins.'),
+      fine('nodes', 'The node Boathouse last held everything a moment ago.'),
+      fine('backup', 'The last backup was made 3 hours ago.'),
+      fine('copy', 'The last backup on another disk was made 3 hours ago.'),
+      fine('root_key', 'The root key was saved 40 days ago.'),
+      fine('version', 'Version 1.0.0 was released 2 months ago.'),
+    ],
     join: [`/ip4/192.0.2.1/tcp/4001/p2p/${SELF}`, `/ip6/2001:db8::1/tcp/4001/p2p/${SELF}`],
     check: null,
   };
@@ -84,6 +95,15 @@ export function frozen(now: number): NodeState {
   return { ...well(now), state: 'attention', problems: [problem] };
 }
 
+/** The node has no problem, but its root key was never saved. */
+export function unprepared(now: number): NodeState {
+  const state = well(now);
+  const step = 'Run `parley save-keys`, and print the text.';
+  const unsaved = { ...fine('root_key', 'The root key was never saved.'), risk: 'warning', step } as const;
+  const survival = state.survival.map(fact => (fact.code === 'root_key' ? unsaved : fact));
+  return { ...state, state: 'attention', survival };
+}
+
 /** A node that has just started for the first time. */
 export function alone(now: number): NodeState {
   return {
@@ -94,7 +114,7 @@ export function alone(now: number): NodeState {
     messages: { total: 0, per_minute: null },
     commit_ms: null,
     disk: { used: 2e5, free: 380e9, purged: 0, files_missing: 0, full_in_ms: null },
-    last_backup: null,
+    survival: [{ ...fine('backup', 'There is no backup.'), risk: 'note', step: 'Run `parley backup`.' }],
     join: [`/ip4/127.0.0.1/tcp/4001/p2p/${SELF}`],
   };
 }

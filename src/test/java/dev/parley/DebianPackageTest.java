@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.NodeConfig;
+import dev.parley.node.backup.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +115,18 @@ class DebianPackageTest {
         .isEqualTo("rw-r-----");
     assertThat(root.resolve("var/cache/debconf/config.dat")).content().doesNotContain(LINK);
     assertThat(calls()).contains("deb-systemd-invoke restart parley.service [1.0]");
+  }
+
+  @Test
+  void for_a_restore_it_starts_no_node_until_the_answer_changes() throws Exception {
+    assertThat(run(DPKG + "-i new.deb", "chat.example.org\nrestore\n")).contains("parley restore");
+
+    assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
+    assertThat(activeSettings()).contains("domain = \"chat.example.org\"", "join = \"\"");
+    assertThat(calls()).noneMatch(call -> call.startsWith("deb-systemd-invoke"));
+
+    run("DEBCONF_RECONFIGURE=1 $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0", "\n\n");
+    assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isFalse();
   }
 
   @Test

@@ -28,13 +28,16 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
     await page.locator('h1:focus').waitFor();
   }));
 
-test('admins and operators see how old the last backup is, or that there is none', () =>
+test('admins and operators see whether the network would survive a bad day, and what to do', () =>
   visit('#operator', {}, async page => {
-    await admin()(page);
-    await page.getByRole('link', { name: /Last backup.*3 hours ago/ }).waitFor();
+    const facts = card(page, 'Would the network survive a bad day?');
+    await admin('unprepared')(page);
+    await page.getByRole('heading', { name: 'isn’t ready for a bad day' }).waitFor();
+    await facts.getByText('The last backup was made 3 hours ago.').waitFor();
+    assert.deepEqual(await facts.locator('code').allTextContents(), ['parley save-keys']);
     await inNetwork()(page);
     await node('alone')(page);
-    await page.getByRole('link', { name: /Last backup.*None yet/ }).waitFor();
+    await facts.getByText('There is no backup.').waitFor();
   }));
 
 test('an admin gets the operator’s cards too, an operator only those, and a member is told that the page is for admins', () =>

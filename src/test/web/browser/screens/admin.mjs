@@ -15,6 +15,7 @@ export default [
   ['a node is offline', admin('oneOffline')],
   ['a frozen group', steps(admin('frozen'), see(/Ada Ferreira.*wrote most of them/))],
   ['not an admin', steps(node('stranger'), inNetwork(), see('Message an admin'))],
+  ['not ready for a bad day', admin('unprepared')],
   ['hostile node', steps(flood, admin('well', { name: 'W'.repeat(64) }))],
   ['remove a hostile node', steps(flood, admin(), press('Remove node'), see('A node can read'))],
   ['node', steps(flood, admin(), press(/Raspberry/), dialog)],

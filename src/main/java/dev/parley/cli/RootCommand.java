@@ -16,6 +16,7 @@ import dev.parley.cli.node.ImportCommand;
 import dev.parley.cli.node.NodeCommand;
 import dev.parley.cli.node.RepairCommand;
 import dev.parley.cli.node.RestoreCommand;
+import dev.parley.cli.node.SaveKeysCommand;
 import dev.parley.cli.node.StatsCommand;
 import dev.parley.cli.node.VerifyCommand;
 import dev.parley.cli.node.WebCommand;
@@ -54,7 +55,8 @@ final class RootCommand extends Command implements Runnable {
         doctor            Check whether the node is healthy, and say what to do.
         network           Invite and manage the people and nodes of your network.
         backup            Make a backup of the node, also while it runs.
-        restore           Restore a backup, or list or check backups.
+        restore           Restore the node from a backup, or from its keys.
+        save-keys         Print the keys with which a new server takes over.
 
       Advanced:
         stats, verify     Show or check what a node holds.
@@ -93,6 +95,7 @@ final class RootCommand extends Command implements Runnable {
     subcommand("demos", DemosCommand::new);
     subcommand("backup", BackupCommand::new);
     subcommand("restore", RestoreCommand::new);
+    subcommand("save-keys", SaveKeysCommand::new);
     subcommand("export", ExportCommand::new);
     subcommand("import", ImportCommand::new);
     subcommand("compact", CompactCommand::new);

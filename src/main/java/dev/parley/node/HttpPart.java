@@ -154,6 +154,7 @@ final class HttpPart implements NodePart {
         new NodeDescription(
             key.node().id(),
             Parley.version(),
+            Parley.released().toEpochMilli(),
             extensions.ports(),
             options.membership().url(),
             formerUrls),

@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Parley {
 
-  private static final String VERSION = Resources.text("/version.txt").strip();
+  /** The version, and the time of its release. */
+  private static final List<String> RELEASE = Resources.text("/version.txt").lines().toList();
 
   private final Vertx vertx;
   private final NodeParts parts;
@@ -71,7 +73,11 @@ public final class Parley {
 
   /** The version of Parley. It isn't read from the manifest, which may be another program's. */
   public static String version() {
-    return VERSION;
+    return RELEASE.get(0);
+  }
+
+  static Instant released() {
+    return Instant.parse(RELEASE.get(1));
   }
 
   /** The id of this node, which clients sign for. */

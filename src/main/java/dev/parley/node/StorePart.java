@@ -4,7 +4,7 @@ import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.backup.BackupSchedule;
-import dev.parley.node.backup.LastBackup;
+import dev.parley.node.backup.RecoveryNotes;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Query;
 import dev.parley.node.files.FileDirectory;
@@ -124,7 +124,9 @@ final class StorePart implements NodePart {
       store.keepPurged(copies, new Signatures(Secp256k1.load())::verify);
     }
     setup.markDatabase(membership);
-    store.health().setLastBackup(() -> LastBackup.read(options.data()));
+    store
+        .health()
+        .setSaved(() -> new RecoveryNotes(options.data()).read(options.clock().instant()));
     if (key.hasLostRecords()) {
       store.markRecordsMissing();
     }
@@ -138,6 +140,11 @@ final class StorePart implements NodePart {
   private Void scheduleBackups(Closers closers) {
     if (options.backup().directory() != null) {
       BackupSchedule backups = new BackupSchedule(options, store.health().warnings());
+      if (membership.isPrivate()) {
+        store.roster().onChange(roster -> backups.rosterChanged());
+        // It may also have changed just before the node stopped.
+        backups.rosterChanged();
+      }
       backups.start();
       closers.add(() -> vertx.executeBlocking(backups::stop));
     }

@@ -2,9 +2,8 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Admin, Network } from '../../network';
 import type { Operator, Peer } from '../../operator';
-import { LastBackup } from '../operator/last-backup';
 import { Mesh } from '../operator/mesh';
-import { Problems } from '../operator/problems';
+import { Problems, Survival } from '../operator/problems';
 import { Tools } from '../operator/tools';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
@@ -62,7 +61,7 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
       <div class="stack">
         {state && <Problems problems={state.problems} />}
         {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
-        {state?.last_backup !== undefined && <LastBackup time={state.last_backup} now={state.node.now} />}
+        {state && <Survival facts={state.survival} />}
       </div>
       <div class="stack">
         {state && <Mesh state={state} />}

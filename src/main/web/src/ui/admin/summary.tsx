@@ -71,7 +71,7 @@ function verdictOf({ overview, problem, view: { state, silentSince } }: Props): 
       ? ['alarm', t('summary.silent'), t('summary.silent.retry')]
       : ['quiet', t('summary.loading'), ''];
   const [tone, title] = headline(state);
-  if (state.state !== 'well') return [tone, title, syncSummary(state)];
+  if (state.problems.some(({ level }) => level !== 'note')) return [tone, title, syncSummary(state)];
   const offline = overview.nodes.filter(node => !node.isThis && !node.connected);
   const count = offline.length;
   if (count > 0) {

@@ -4,10 +4,9 @@ import { useParley } from '../shared/context';
 import { LargestAuthors } from './authors';
 import type { NodeProps } from './board';
 import { Join } from './join';
-import { LastBackup } from './last-backup';
 import { Mesh } from './mesh';
 import { Nodes } from './nodes';
-import { Problems } from './problems';
+import { Problems, Survival } from './problems';
 import { Summary } from './summary';
 import { Tools } from './tools';
 
@@ -26,7 +25,7 @@ export function NodePage({ controls, state, silentSince }: NodeProps & { silentS
       </div>
       <div class="stack">
         <Mesh state={state} />
-        {state.last_backup !== undefined && <LastBackup time={state.last_backup} now={state.node.now} />}
+        <Survival facts={state.survival} />
         <Tools controls={controls} state={state} />
       </div>
     </div>

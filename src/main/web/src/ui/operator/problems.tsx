@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { NodeProblem } from '../../operator';
+import type { NodeProblem, SurvivalFact } from '../../operator';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { fill } from '../shared/texts';
@@ -9,10 +9,12 @@ import { moment } from './figures';
 import { t } from './texts';
 import { ToneIcon } from './tone';
 
-const TONES = { error: 'alarm', warning: 'warn', note: 'quiet' } as const;
+const TONES = { error: 'alarm', warning: 'warn', note: 'quiet', ok: 'calm' } as const;
 
 /** A node describes its problems in English, as in its log and in the documentation. */
-const inEnglish = (text: string): JSX.Element => <bdi lang="en">{text}</bdi>;
+const inEnglish = (text: string): JSX.Element => (
+  <bdi lang="en">{text.split('`').map((part, index) => (index % 2 ? <code key={index}>{part}</code> : part))}</bdi>
+);
 
 /** What is wrong, worst first, each with what to do about it. */
 export function Problems({ problems }: { problems: readonly NodeProblem[] }): JSX.Element | null {
@@ -45,10 +47,36 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
         {problem.since !== null && <small>{t('problem.since', { time: moment(problem.since) })}</small>}
       </div>
       <p>{inEnglish(reason)}</p>
-      <p class="inset">
-        <b>{t('problem.remedy')}</b> {inEnglish(problem.remedy)}{' '}
-        {problem.help && <HelpLink path={problem.help}>{t('problem.help')}</HelpLink>}
-      </p>
+      <Remedy text={problem.remedy} help={problem.help} />
     </li>
+  );
+}
+
+/** Whether the network would survive a bad day, and the step that mends each weak point. */
+export function Survival({ facts }: { facts: readonly SurvivalFact[] }): JSX.Element | null {
+  if (facts.length === 0) return null;
+  return (
+    <BoardCard title={t('survival.title')}>
+      <ul class="node-problems">
+        {facts.map(({ code, risk, text, step, help }) => (
+          <li key={code}>
+            <ToneIcon tone={TONES[risk]} label={t(`problem.${risk}`)} />
+            <div>
+              <h3>{t(`survival.${code}`)}</h3>
+              <small>{inEnglish(text)}</small>
+            </div>
+            {step && <Remedy text={step} help={help} />}
+          </li>
+        ))}
+      </ul>
+    </BoardCard>
+  );
+}
+
+function Remedy({ text, help }: { text: string; help: string | null }): JSX.Element {
+  return (
+    <p class="inset">
+      <b>{t('problem.remedy')}</b> {inEnglish(text)} {help && <HelpLink path={help}>{t('problem.help')}</HelpLink>}
+    </p>
   );
 }

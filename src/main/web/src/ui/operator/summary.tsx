@@ -53,12 +53,12 @@ export function Verdict({
 
 export function headline(state: NodeState): [Tone, string] {
   if (state.state === 'failing') return ['alarm', t('summary.failing')];
-  if (state.state === 'attention') return ['warn', t('summary.attention')];
+  if (state.problems.some(({ level }) => level === 'warning')) return ['warn', t('summary.attention')];
   const kinds = peersOf(state).map(peer => statusOf(peer, state).kind);
   const count = (wanted: Status['kind']): number => kinds.filter(kind => kind === wanted).length;
   if (count('offline') > 0) return ['warn', t('summary.offline', { count: count('offline') })];
   if (count('silent') > 0) return ['warn', t('summary.unresponsive', { count: count('silent') })];
-  return ['calm', t('summary.well')];
+  return state.state === 'well' ? ['calm', t('summary.well')] : ['warn', t('summary.atRisk')];
 }
 
 export function syncSummary({ peers, peer_count: count }: NodeState): string {

@@ -90,9 +90,9 @@ class BackupCommandsTest {
       throws IOException {
     try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       network.addPerson(Role.MEMBER);
-      assertThat(succeeds("doctor", "--data", data)).contains("No backup yet");
+      assertThat(fails(1, "doctor", "--data", data)).contains("! There is no backup.");
       assertThat(succeeds("backup", "--data", data, "--to", backups)).contains("0001_");
-      await().until(() -> succeeds("doctor", "--data", data).contains("Last backup: "));
+      await().until(() -> fails(1, "doctor", "--data", data).contains("on this node's own disk"));
       assertThat(fails(1, "restore", "--from", backups, "--data", data)).contains("is not empty");
       network.stop("first");
       String second =
@@ -107,18 +107,18 @@ class BackupCommandsTest {
       assertThat(
               succeeds(
                   "restore", "--from", backups, "--backup", "1", "--data", restored.toString()))
-          .contains("The restore has undone");
+          .contains("a removed person may be in again");
 
       assertThat(StoreInspection.of(ParleyOptions.storeIn(restored)).roots())
           .isEqualTo(StoreInspection.of(ParleyOptions.storeIn(Path.of(data))).roots());
       assertThat(restored.resolve("root.key")).hasSameBinaryContentAs(Path.of(data, "root.key"));
       assertThat(network.roster(network.start("restored")).members()).hasSize(2);
-      assertThat(succeeds("doctor", "--data", restored.toString()))
-          .contains("Last backup: ", "The restore has undone");
+      assertThat(fails(1, "doctor", "--data", restored.toString())).contains("was restored");
       Files.setLastModifiedTime(
           restored.resolve("restored-from"),
           FileTime.from(Instant.now().minus(Duration.ofDays(8))));
-      assertThat(succeeds("doctor", "--data", restored.toString())).doesNotContain("restore");
+      await()
+          .until(() -> !fails(1, "doctor", "--data", restored.toString()).contains("was restored"));
     }
   }
 
@@ -142,7 +142,9 @@ class BackupCommandsTest {
 
     await()
         .untilAsserted(
-            () -> assertThat(succeeds("doctor", "--data", data)).contains("Last backup: "));
+            () ->
+                assertThat(succeeds("doctor", "--data", data))
+                    .contains("The last backup was made"));
     await(node.close());
     succeeds("restore", "--from", backups, "--check");
   }
@@ -223,7 +225,7 @@ class BackupCommandsTest {
     assertThat(fails(1, "restore", "--from", backups, "--list")).contains("no directory");
     assertThat(fails(1, "restore", "--from", directory.toString(), "--data", data))
         .contains("no backups");
-    fails(2, "restore", "--from", backups);
+    fails(2, "restore", "--data", data);
     assertThat(directory).isEmptyDirectory();
   }
 }

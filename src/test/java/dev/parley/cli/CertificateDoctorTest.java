@@ -76,7 +76,7 @@ class CertificateDoctorTest {
     Files.writeString(key, wrongKey);
     clock.advance(Duration.ofSeconds(10));
 
-    awaitDoctor("This node works", why, "keeps the certificate");
+    awaitDoctor(why, "keeps the certificate");
     await(node.close());
   }
 

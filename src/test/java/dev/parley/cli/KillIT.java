@@ -301,7 +301,8 @@ class KillIT {
       assertThat(checksums.problems(backup, BackupProgress.NONE)).isEmpty();
       if (backup.number() > lastBackup) {
         Path restored = directory.resolve("restored");
-        Instant begun = Restore.run(backup, restored, BackupProgress.NONE).time();
+        Restore.run(backup, null, restored, BackupProgress.NONE);
+        Instant begun = backup.manifest().time();
         DataDirectory.assertSound(restored);
         ledger.requireAllIn(restored, begun.toEpochMilli());
         try (Stream<Path> all = Files.walk(restored)) {

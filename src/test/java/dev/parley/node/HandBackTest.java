@@ -81,7 +81,7 @@ class HandBackTest {
       List<Message> messages = await(ada.messages(chat, MessageFilter.latest(10))).messages();
 
       network.stop("first");
-      Restore.run(backup, network.data("restored"), BackupProgress.NONE);
+      Restore.run(backup, null, network.data("restored"), BackupProgress.NONE);
       Parley restored = network.start("restored");
       Set<Hash> gossiped = ConcurrentHashMap.newKeySet();
       vertx

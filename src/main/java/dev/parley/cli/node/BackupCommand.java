@@ -10,11 +10,13 @@ import dev.parley.node.DataSettings;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
+import dev.parley.node.backup.RecoveryNotes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -35,12 +37,17 @@ public final class BackupCommand extends Command implements Callable<Integer> {
           "N",
           Integer.class,
           "How many backups to keep (default: the setting backup.keep, or as last time).");
+  private final Argument<Boolean> copied =
+      flag(
+          "--copied",
+          "Make no backup, but note that you have just copied them to another machine.");
   private final Argument<Boolean> json = flag("--json", "Print the result as JSON.");
 
   public BackupCommand() {
     super(
         "Make a backup of a node, with its keys. The node may be running.",
         "Only new files are copied, all are verified, and then the oldest backups are deleted.");
+    atMostOneOf(to, copied);
   }
 
   @Override
@@ -49,6 +56,9 @@ public final class BackupCommand extends Command implements Callable<Integer> {
       throw wrongUsage("--keep must be from 1 to " + BackupOptions.MAX_KEPT_BACKUPS);
     }
     DataSettings settings = data.settings();
+    if (copied.get()) {
+      return noteCopy(settings);
+    }
     Path target = to.get() == null ? settings.backups() : to.get();
     if (target == null) {
       throw wrongUsage(
@@ -80,6 +90,17 @@ public final class BackupCommand extends Command implements Callable<Integer> {
     result.notes().forEach(note -> err().println("warning: " + Printable.of(note)));
     err().flush();
     print(result);
+    return 0;
+  }
+
+  private int noteCopy(DataSettings settings) {
+    Instant time = new RecoveryNotes(settings.data()).copied();
+    out()
+        .println(
+            json.get()
+                ? JsonObject.of("time", time.toEpochMilli())
+                : "Noted that the last backup is on another machine too.");
+    out().flush();
     return 0;
   }
 

@@ -3,19 +3,14 @@ package dev.parley.cli.node;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.DataDirectory;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.UrlFile;
-import dev.parley.node.backup.LastRestore;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
@@ -35,8 +30,8 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
 
   public DoctorCommand() {
     super(
-        "Report whether a running node is healthy, what is wrong, and what to do.",
-        "Exits with 0 if it is healthy, and with 1 if there are problems or no answer.");
+        "Report whether a running node is healthy, whether its network would survive a bad day, and what to do.",
+        "Exits with 1 if there is a problem, a warning or no answer, and else with 0.");
   }
 
   @Override
@@ -48,21 +43,9 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
       out().println(seen.encode());
     } else {
       HealthFormat.of(seen, url).forEach(out()::println);
-      recentRestore().map(HealthFormat::afterRestore).ifPresent(this::printParagraph);
     }
     out().flush();
     return "well".equals(seen.getString("state")) ? 0 : PROBLEMS;
-  }
-
-  /** Only the data directory tells it, and that of another node says nothing. */
-  private Optional<Instant> recentRestore() {
-    boolean isHere = operator.data() != null || node.get() == null && !operator.hasUserKey();
-    return isHere ? LastRestore.ifRecent(operator.directory(), Instant.now()) : Optional.empty();
-  }
-
-  private void printParagraph(List<String> lines) {
-    out().println();
-    lines.forEach(out()::println);
   }
 
   private URI url() {
@@ -72,7 +55,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     if (operator.data() == null && operator.hasUserKey()) {
       return DEFAULT_NODE;
     }
-    Path data = operator.data() == null ? DataDirectory.byDefault() : operator.data();
+    Path data = operator.directory();
     return UrlFile.read(data).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data)));
   }
 

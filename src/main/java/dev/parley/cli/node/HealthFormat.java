@@ -3,10 +3,8 @@ package dev.parley.cli.node;
 import dev.parley.base.BaseUrl;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -32,52 +30,42 @@ final class HealthFormat {
     HealthFormat format = new HealthFormat();
     try {
       format.wrapped("", seen.getString("summary"));
-      format.backup(seen);
+
       format.certificate(seen.getJsonObject("certificate"));
-      JsonArray problems = seen.getJsonArray("problems");
-      for (int i = 0; i < problems.size(); i++) {
-        format.problem(problems.getJsonObject(i), node);
-      }
+      URI docs = documentation(seen, node);
+      objects(seen, "problems").forEach(problem -> format.problem(problem, docs));
+      format.survival(objects(seen, "survival"), docs);
       return format.lines;
-    } catch (ClassCastException | NullPointerException e) {
+    } catch (ClassCastException | NullPointerException | IllegalArgumentException e) {
       throw new Failure("the node's answer is incomplete: does it run another version?", e);
     }
   }
 
-  /** What an operator must know after a restore. */
-  static List<String> afterRestore(Instant backupTime) {
-    HealthFormat format = new HealthFormat();
-    format.wrapped(
-        "",
-        ("The restore has undone all joins, removals and messages since %s, until another node or a"
-                + " device that knows them has connected. Until then a removed person is in again,"
-                + " so ask the admins to open the page soon.")
-            .formatted(TIME.format(backupTime)));
-    return format.lines;
+  private static List<JsonObject> objects(JsonObject seen, String name) {
+    return seen.getJsonArray(name).stream().map(JsonObject.class::cast).toList();
   }
 
-  /** A store that does not answer, or a node of an older version, says nothing about backups. */
-  private void backup(JsonObject seen) {
-    Long time = seen.getLong("last_backup");
-    if (time != null) {
-      long now = seen.getJsonObject("node").getLong("now");
-      String at = TIME.format(Instant.ofEpochMilli(time));
-      wrapped("", "Last backup: %s ago (%s).".formatted(age(Duration.ofMillis(now - time)), at));
-    } else if (seen.containsKey("last_backup")) {
-      wrapped(
-          "",
-          "No backup yet. If backup.directory is set, the node makes one a minute after it starts."
-              + " To make one now: parley backup --to DIR");
-    }
+  /** The operator's browser is seldom on the server, so links use the public URL if that works. */
+  private static URI documentation(JsonObject seen, URI asked) {
+    String url = seen.getJsonObject("node").getString("url");
+    boolean lacksCertificate =
+        objects(seen, "problems").stream()
+            .anyMatch(problem -> "no_certificate".equals(problem.getString("code")));
+    return url == null || lacksCertificate ? asked : URI.create(url);
   }
 
-  private static String age(Duration age) {
-    if (age.toMinutes() < 2) {
-      return "a moment";
-    } else if (age.toHours() < 2) {
-      return age.toMinutes() + " minutes";
+  private void survival(List<JsonObject> facts, URI docs) {
+    if (facts.isEmpty()) {
+      return;
     }
-    return age.toDays() < 2 ? age.toHours() + " hours" : age.toDays() + " days";
+    lines.addAll(List.of("", "Would the network survive a bad day?"));
+    for (JsonObject fact : facts) {
+      item(fact.getString("risk"), fact.getString("text"));
+      if (fact.getString("step") != null) {
+        wrapped(INDENT, fact.getString("step"));
+        link(docs, fact);
+      }
+    }
   }
 
   /** A missing or expiring certificate is among the problems. */
@@ -90,14 +78,30 @@ final class HealthFormat {
     }
   }
 
-  private void problem(JsonObject problem, URI node) {
+  private void problem(JsonObject problem, URI docs) {
     lines.add("");
-    String mark = problem.getString("level").equals("note") ? "-" : "!";
     String since = TIME.format(Instant.ofEpochMilli(problem.getLong("since")));
-    wrapped("", "%s %s, since %s".formatted(mark, problem.getString("title"), since));
+    item(problem.getString("level"), problem.getString("title") + ", since " + since);
     wrapped(INDENT, problem.getString("reason"));
     wrapped(INDENT, problem.getString("remedy"));
-    lines.add(INDENT + Printable.of(BaseUrl.resolve(node, problem.getString("help")).toString()));
+    link(docs, problem);
+  }
+
+  /** Begins with a sign for the level. */
+  private void item(String level, String text) {
+    String sign =
+        switch (level) {
+          case "ok" -> "+";
+          case "note" -> "-";
+          default -> "!";
+        };
+    int first = lines.size();
+    wrapped(INDENT, text);
+    lines.set(first, sign + lines.get(first).substring(1));
+  }
+
+  private void link(URI docs, JsonObject item) {
+    lines.add(INDENT + Printable.of(BaseUrl.resolve(docs, item.getString("help")).toString()));
   }
 
   private void wrapped(String indent, String text) {

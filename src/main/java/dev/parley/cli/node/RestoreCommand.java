@@ -3,17 +3,24 @@ package dev.parley.cli.node;
 import dev.parley.base.Sizes;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.DataDirectory;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupCheck;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupException;
+import dev.parley.node.backup.BackupProgress;
 import dev.parley.node.backup.Manifest;
+import dev.parley.node.backup.RecoveryKeys;
+import dev.parley.node.backup.RecoveryNotes;
 import dev.parley.node.backup.Restore;
+import dev.parley.node.bus.RecoveryState;
+import dev.parley.node.network.NetworkFile;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +31,20 @@ import java.util.concurrent.Callable;
 public final class RestoreCommand extends Command implements Callable<Integer> {
 
   private static final int DAMAGED = 1;
+  private static final String START =
+      "You can start the node now, but only if the original is not running.";
 
   private final Argument<Path> from =
-      option("--from", "DIR", Path.class, "The directory that holds the backups.").required();
-  private final Argument<Path> data =
-      option("--data", "DIR", Path.class, "The data directory to create. It may exist, but empty.");
+      option("--from", "DIR", Path.class, "The directory that holds the backups.");
+  private final Argument<Path> keys =
+      option(
+          "--keys",
+          "FILE",
+          Path.class,
+          "A file with the text of `parley save-keys`. Without --from, the node gets its records from the other nodes.");
+  private final Argument<Path> dataOption =
+      option("--data", "DIR", Path.class, DataDirectory.HELP + " It must be new or empty.");
+  private final DataDirectory data = new DataDirectory(this, dataOption);
   private final Argument<Boolean> list = flag("--list", "Only list the backups.");
   private final Argument<Boolean> check =
       flag("--check", "Only verify all files of the backups; exit with 1 if one is damaged.");
@@ -42,9 +58,10 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
 
   public RestoreCommand() {
     super(
-        "Restore a backup into a new data directory, or list or check backups.",
-        "Every file is verified. A damaged backup is refused, and nothing is ever overwritten.");
-    exactlyOneOf(data, list, check);
+        "Restore a node from a backup or from its saved keys, or list or check backups.",
+        "Every file is verified. A damaged backup is refused, and nothing is ever overwritten.",
+        "With only --keys, a node that exists already gets the root key back.");
+    atMostOneOf(dataOption, list, check);
   }
 
   static JsonObject json(Backup backup, Manifest manifest) {
@@ -58,8 +75,16 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    boolean onlyLooks = list.get() || check.get();
+    if (from.get() == null && (keys.get() == null || onlyLooks || chosen.get() != null)) {
+      throw wrongUsage("name the directory with the backups: --from DIR");
+    }
+    if (from.get() == null) {
+      restoreKeys(RecoveryKeys.read(keys.get()));
+      return 0;
+    }
     List<Backup> backups = backups();
-    if (data.get() != null) {
+    if (!onlyLooks) {
       requireOneNode(backups);
       restore(backups.get(backups.size() - 1));
       return 0;
@@ -119,10 +144,33 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     }
   }
 
+  private void restoreKeys(RecoveryKeys saved) {
+    boolean hasNode = NetworkFile.networkOf(data.path()) != null;
+    if (hasNode) {
+      saved.putBackRootKey(data.path());
+    } else {
+      Restore.run(null, saved, data.path(), BackupProgress.NONE);
+    }
+    if (json.get()) {
+      out()
+          .println(
+              JsonObject.of("network", saved.network().toHex(), "root_key", saved.root() != null));
+    } else if (hasNode) {
+      out().println("The root key is in " + data.path() + " again.");
+    } else {
+      out().println("Restored the keys in " + data.path() + ".");
+      out().println(START);
+      out().println("It is empty until another node has connected, and then gets everything.");
+    }
+    out().flush();
+  }
+
   private void restore(Backup backup) {
+    RecoveryKeys saved = keys.get() == null ? null : RecoveryKeys.read(keys.get());
     Manifest manifest;
     try {
-      manifest = Restore.run(backup, data.get(), new ByteProgress(err(), "restoring"));
+      manifest = backup.manifest();
+      Restore.run(backup, saved, data.path(), new ByteProgress(err(), "restoring"));
     } catch (BackupException.Damaged e) {
       throw new Failure(
           e.getMessage()
@@ -136,9 +184,17 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
       out()
           .printf(
               "Restored and verified backup %s (%s) in %s.%n",
-              backup.name(), Sizes.text(manifest.bytes()), data.get());
-      out().println("You can start the node now, but only if the original is not running.");
-      HealthFormat.afterRestore(manifest.time()).forEach(out()::println);
+              backup.name(), Sizes.text(manifest.bytes()), data.path());
+      out().println(START);
+      out()
+          .println(
+              "Later joins, removals and messages come back from other nodes and from devices.");
+      out()
+          .println("Until then a removed person may be in again: ask the admins to open the page.");
+      RecoveryState.Saved found = new RecoveryNotes(data.path()).read(Instant.now());
+      if (found.rootKeySavedMs() != 0 && !found.hasRootKey()) {
+        out().println("The backup has no root key. To put it back: parley restore --keys FILE");
+      }
     }
     out().flush();
   }

@@ -24,11 +24,6 @@ public final class DataDirectory {
     this.option = option;
   }
 
-  /** The directory of the settings. It reads them, which is too slow for a constructor. */
-  public static Path byDefault() {
-    return DataSettings.load(System.getenv(), null).data();
-  }
-
   /** The value of the option; null if it is not given. */
   public Path named() {
     return option.get();

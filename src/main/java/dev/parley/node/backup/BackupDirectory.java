@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A directory with the backups of one node. Other files in it are left alone. */
 public record BackupDirectory(Path path) {
@@ -26,9 +29,13 @@ public record BackupDirectory(Path path) {
 
   /** The newest backup whose manifest can be read. */
   Optional<Backup> newestReadable() {
+    return newest(any -> true);
+  }
+
+  Optional<Backup> newest(Predicate<Manifest> wanted) {
     List<Backup> backups = backups();
     for (int i = backups.size() - 1; i >= 0; i--) {
-      if (backups.get(i).manifestIfSound().isPresent()) {
+      if (backups.get(i).manifestIfSound().filter(wanted).isPresent()) {
         return Optional.of(backups.get(i));
       }
     }
@@ -46,18 +53,23 @@ public record BackupDirectory(Path path) {
 
   /**
    * Deletes all but the newest backups, and returns the names of the deleted ones. A folder without
-   * a sound manifest does not count as a kept backup.
+   * a sound manifest does not count as a kept backup. Nor does an interim backup, which stays only
+   * while it is the newest.
    */
   List<String> prune(int keep) throws IOException {
     List<Backup> backups = backups();
-    int oldestKept = backups.size();
-    for (int kept = 0; kept < keep && oldestKept > 0; ) {
-      if (backups.get(--oldestKept).manifestIfSound().isPresent()) {
+    Deque<Backup> outdated = new ArrayDeque<>();
+    for (int i = backups.size() - 1, kept = 0; i >= 0; i--) {
+      Optional<Manifest> manifest = backups.get(i).manifestIfSound();
+      boolean isInterim = manifest.filter(Manifest::isInterim).isPresent();
+      if (kept == keep || isInterim && i < backups.size() - 1) {
+        outdated.addFirst(backups.get(i));
+      } else if (manifest.isPresent() && !isInterim) {
         kept++;
       }
     }
     List<String> deleted = new ArrayList<>();
-    for (Backup old : backups.subList(0, oldestKept)) {
+    for (Backup old : outdated) {
       Files.move(old.folder(), unfinished(), StandardCopyOption.ATOMIC_MOVE);
       Directories.sync(path);
       Directories.delete(unfinished());

@@ -60,6 +60,13 @@ public record BackupJob(
 
   /** Makes a backup. Blocks; an interrupt of the thread ends it with a failure. */
   public Result run(int keep, BackupProgress progress) {
+    return run(keep, false, progress);
+  }
+
+  /**
+   * @param isInterim see {@link Manifest#isInterim}
+   */
+  Result run(int keep, boolean isInterim, BackupProgress progress) {
     try {
       String node = peerId();
       if (!Files.isDirectory(target.path())) {
@@ -71,7 +78,7 @@ public record BackupJob(
         if (lock == null) {
           throw new BackupException.Busy("another backup is being written to " + target.path());
         }
-        return runLocked(node, keep, progress);
+        return runLocked(node, keep, isInterim, progress);
       }
     } catch (IOException e) {
       throw new BackupException("cannot back up to " + target.path(), e);
@@ -96,7 +103,8 @@ public record BackupJob(
     }
   }
 
-  private Result runLocked(String node, int wanted, BackupProgress progress) throws IOException {
+  private Result runLocked(String node, int wanted, boolean isInterim, BackupProgress progress)
+      throws IOException {
     Backup previous = target.newestReadable().orElse(null);
     Manifest before = previous == null ? null : previous.manifest();
     if (before != null && !before.node().equals(node)) {
@@ -127,6 +135,7 @@ public record BackupJob(
               Parley.version(),
               Owner.of(data).name(),
               keep,
+              isInterim,
               draft.files(),
               attachments);
       Backup backup = publish(manifest, notes);
@@ -199,7 +208,7 @@ public record BackupJob(
     Files.move(target.unfinished(), backup.folder(), StandardCopyOption.ATOMIC_MOVE);
     Directories.sync(target.path());
     try {
-      LastBackup.write(data, manifest.time());
+      new RecoveryNotes(data).backedUp(backup.folder(), manifest.time());
     } catch (IOException e) {
       notes.add("the node cannot show the age of this backup: " + BackupException.describe(e));
     }

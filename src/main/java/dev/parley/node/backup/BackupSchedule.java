@@ -11,12 +11,15 @@ import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Makes a backup whenever the newest one is older than the interval, so the schedule survives
- * restarts. It has a thread of its own: a disk that hangs must not stop anything else.
+ * restarts. After a change of the roster it makes an interim backup, so that a restore does not let
+ * a removed person in again. It has a thread of its own: a disk that hangs must not stop anything
+ * else.
  */
 public final class BackupSchedule {
 
@@ -25,6 +28,11 @@ public final class BackupSchedule {
   private static final Duration CHECK = Duration.ofMinutes(1);
   private static final Duration RETRY = Duration.ofMinutes(15);
   private static final long STOP_SECONDS = 5;
+
+  /**
+   * Each backup reads all data, so an interim one waits this many times as long as the last took.
+   */
+  private static final int PAUSE_FACTOR = 10;
 
   private final BackupOptions options;
   private final BackupJob job;
@@ -37,10 +45,15 @@ public final class BackupSchedule {
             return daemon;
           });
 
-  /** The time of the newest backup. It is remembered, so that the disk may sleep between two. */
-  private Instant newest;
+  private final AtomicBoolean isRosterChanged = new AtomicBoolean();
 
+  /** The newest regular backup. It is remembered, so that the disk may sleep between two. */
+  private Backup newest;
+
+  private Instant newestTime;
   private Instant failed;
+  private Instant ended;
+  private Duration pause = Duration.ZERO;
 
   public BackupSchedule(ParleyOptions node, Warnings warnings) {
     this.options = node.backup();
@@ -68,18 +81,23 @@ public final class BackupSchedule {
     return null;
   }
 
+  /** Any thread may call it. */
+  public void rosterChanged() {
+    isRosterChanged.set(true);
+  }
+
   /** Makes a backup if one is due. */
   void check() {
-    if (isWithin(newest, options.interval())) {
+    if (hasRegular() && !needsInterim()) {
       return;
     }
     try {
-      newest = newestInTarget();
-      if (!isWithin(newest, options.interval())) {
+      findNewest();
+      if (!hasRegular() || needsInterim()) {
         if (isWithin(failed, atMost(RETRY))) {
           return;
         }
-        backUp();
+        backUp(hasRegular());
       }
       failed = null;
       warnings.clear(Code.BACKUP_FAILED);
@@ -94,21 +112,38 @@ public final class BackupSchedule {
     }
   }
 
-  private Instant newestInTarget() {
-    if (!Files.isDirectory(options.directory())) {
-      return null;
-    }
-    return job.target()
-        .newestReadable()
-        .map(Backup::manifest)
-        .filter(manifest -> manifest.node().equals(job.peerId()))
-        .map(Manifest::time)
-        .orElse(null);
+  private boolean hasRegular() {
+    return isWithin(newestTime, options.interval()) && Files.exists(newest.folder());
   }
 
-  private void backUp() {
-    BackupJob.Result result = job.run(options.keep(), BackupProgress.NONE);
-    newest = result.manifest().time();
+  /** Also if somebody has deleted the backup that the node reports as its last one. */
+  private boolean needsInterim() {
+    return !isWithin(ended, pause)
+        && (isRosterChanged.get() || new RecoveryNotes(job.data()).isLastBackupDeleted());
+  }
+
+  private void findNewest() {
+    newestTime = null;
+    if (Files.isDirectory(options.directory())) {
+      newest = job.target().newest(manifest -> !manifest.isInterim()).orElse(null);
+      if (newest != null && newest.manifest().node().equals(job.peerId())) {
+        newestTime = newest.manifest().time();
+      }
+    }
+  }
+
+  private void backUp(boolean isInterim) {
+    boolean wasChanged = isRosterChanged.getAndSet(false);
+    BackupJob.Result result;
+    try {
+      result = job.run(options.keep(), isInterim, BackupProgress.NONE);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      isRosterChanged.compareAndSet(false, wasChanged);
+      throw e;
+    }
+    ended = job.clock().instant();
+    pause = Duration.between(result.manifest().time(), ended).multipliedBy(PAUSE_FACTOR);
+    findNewest();
     LOG.info(
         "made the backup {}: {}, of which {} are new",
         result.backup().folder(),

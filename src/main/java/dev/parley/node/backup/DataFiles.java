@@ -1,6 +1,7 @@
 package dev.parley.node.backup;
 
 import dev.parley.node.files.FileDirectory;
+import dev.parley.node.network.RootKeyFile;
 import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,14 +20,17 @@ import java.util.regex.Pattern;
  */
 final class DataFiles {
 
-  private static final String KEY = "node.key";
+  static final String KEY = "node.key";
   private static final Pattern LEFT_OUT =
       Pattern.compile(
           String.join(
               "|",
               // Purged records must be gone when the node deletes its copies of them.
               "purged",
-              "url|" + LastBackup.NAME + "|" + LastRestore.NAME,
+              "url",
+              RecoveryNotes.LAST_BACKUP,
+              RecoveryNotes.LAST_COPY,
+              RecoveryNotes.RESTORED_FROM,
               "\\.?cache|lost\\+found|parley-native-.*",
               "[^/]*\\.(damaged-\\d+|repairing|repaired|before-upgrade-\\d+|upgrading|upgraded)",
               "(.*/)?\\.[^/]*\\.new",
@@ -48,6 +52,9 @@ final class DataFiles {
     this.notes = notes;
     walk(data.toRealPath(), "");
     files.put(KEY, keyFile.toRealPath());
+    if (new RecoveryNotes(data).isRootKeySaved()) {
+      files.remove(RootKeyFile.NAME);
+    }
   }
 
   /** The directories of the databases, by their paths in the backup. */

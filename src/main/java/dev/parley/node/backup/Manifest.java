@@ -23,6 +23,7 @@ import java.util.Objects;
  * @param version the version of the program that made it
  * @param owner the user and group of the data directory
  * @param keep how many backups were to be kept
+ * @param isInterim whether it was made between two regular backups. Then the next one replaces it
  * @param files all but those of users, which {@code attachments} describes
  */
 public record Manifest(
@@ -31,6 +32,7 @@ public record Manifest(
     String version,
     String owner,
     int keep,
+    boolean isInterim,
     List<Entry> files,
     Attachments attachments) {
 
@@ -96,6 +98,7 @@ public record Manifest(
         Objects.requireNonNull(json.getString("version")),
         Objects.requireNonNull(json.getString("owner")),
         Math.max(1, json.getInteger("keep")),
+        json.getBoolean("interim", false),
         json.getJsonArray("files").stream().map(file -> entry((JsonObject) file)).toList(),
         attachments(json.getJsonObject("attachments")));
   }
@@ -127,7 +130,8 @@ public record Manifest(
       entries.add(entry.put("sha256", file.sha256()).put("modified_ns", file.modifiedNanos()));
     }
     JsonObject json = new JsonObject().put("node", node).put("time", time.toString());
-    json.put("version", version).put("owner", owner).put("keep", keep).put("files", entries);
+    json.put("version", version).put("owner", owner).put("keep", keep);
+    json.put("interim", isInterim).put("files", entries);
     if (attachments.count() > 0) {
       JsonObject index = new JsonObject().put("count", attachments.count());
       index.put("bytes", attachments.bytes()).put("sha256", attachments.sha256());

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +35,15 @@ final class PrivateFiles {
       Channels.newOutputStream(channel).write(content);
       channel.force(true);
     }
+  }
+
+  /** Replaces a file at once, and gives it to the owner of its directory. It follows no link. */
+  static void replace(Path file, byte[] content) throws IOException {
+    Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
+    Files.deleteIfExists(temporary);
+    write(temporary, content);
+    Owner.of(file.toAbsolutePath().getParent()).give(temporary);
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Opens a file for writing. */

@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Set;
 
 /**
- * Restores a backup into a new or empty data directory. The files are collected in a folder inside
- * of it, because a mount point cannot be replaced. No node starts while that folder exists.
+ * Restores a backup, saved keys or both into a new or empty data directory. The files are collected
+ * in a folder inside of it, because a mount point cannot be replaced. No node starts while that
+ * folder exists.
  *
  * <p>Root cannot do this as the directory's owner, who may not be allowed to read the backup. It
  * takes the directory until the end, so that the owner cannot redirect its writes with links.
@@ -26,14 +28,21 @@ public final class Restore {
   private static final String UNFINISHED = "restoring";
   private static final Set<String> IGNORED = Set.of(UNFINISHED, "lost+found");
 
+  /** Both are null if only the keys are restored. */
   private final Backup backup;
+
   private final Manifest manifest;
+
+  /** Null if only a backup is restored. */
+  private final RecoveryKeys keys;
+
   private final Path data;
   private final Path unfinished;
 
-  private Restore(Backup backup, Path data) {
+  private Restore(Backup backup, RecoveryKeys keys, Path data) {
     this.backup = backup;
-    this.manifest = backup.manifest();
+    this.manifest = backup == null ? null : backup.manifest();
+    this.keys = keys;
     this.data = data;
     this.unfinished = data.resolve(UNFINISHED);
   }
@@ -43,14 +52,31 @@ public final class Restore {
     return Files.exists(data.resolve(UNFINISHED));
   }
 
-  /** Verifies each file while it copies it. After a failure, the directory is empty again. */
-  public static Manifest run(Backup backup, Path data, BackupProgress progress) {
-    Restore restore = new Restore(backup, data);
+  /**
+   * Verifies each file while it copies it. After a failure, the directory is empty again.
+   *
+   * @param backup null for a node that gets its records from the other nodes
+   * @param keys null if the backup is to do alone
+   */
+  public static void run(Backup backup, RecoveryKeys keys, Path data, BackupProgress progress) {
+    Restore restore = new Restore(backup, keys, data);
+    restore.requireSameNode();
     try {
       restore.run(progress);
-      return restore.manifest;
+
     } catch (IOException e) {
       throw new BackupException("cannot restore to " + data, e);
+    }
+  }
+
+  private void requireSameNode() {
+    if (backup != null
+        && keys != null
+        && !manifest.node().equals(keys.node().peerId().toString())) {
+      throw new BackupException(
+          ("backup %s is of another node than the keys. If that other node runs, leave out --from:"
+                  + " it brings all records")
+              .formatted(backup.name()));
     }
   }
 
@@ -71,7 +97,7 @@ public final class Restore {
     }
     // Every new mount point belongs to root, but few nodes run as root.
     boolean wasRoots = isRoot && original.name().startsWith(ROOT + ":");
-    Owner heir = wasRoots ? Owner.named(manifest.owner(), data) : original;
+    Owner heir = wasRoots && manifest != null ? Owner.named(manifest.owner(), data) : original;
     PrivateFiles.createDirectory(unfinished);
     Path lockFile = unfinished.resolve("lock");
     try (FileChannel lock = Directories.tryLock(lockFile)) {
@@ -82,7 +108,7 @@ public final class Restore {
       try {
         Directories.sync(data);
         Directories.delete(files);
-        copy(files, progress);
+        write(files, progress);
         requireEmpty();
       } catch (IOException | RuntimeException failure) {
         Directories.delete(unfinished);
@@ -128,6 +154,18 @@ public final class Restore {
     }
   }
 
+  private void write(Path files, BackupProgress progress) throws IOException {
+    if (backup == null) {
+      keys.writeNode(files);
+    } else {
+      copy(files, progress);
+    }
+    if (keys != null) {
+      keys.writeRootKey(files, Instant.now());
+    }
+    Directories.syncAll(files);
+  }
+
   private void copy(Path files, BackupProgress progress) throws IOException {
     if (DiskSpace.isBelow(data, manifest.bytes())) {
       throw new BackupException(
@@ -151,9 +189,7 @@ public final class Restore {
               Path to = restored.file(file.ref());
               file.require(backup, Attachments.copy(file.in(backup), file.ref(), to, transfer));
             });
-    LastBackup.write(files, manifest.time());
-    LastRestore.write(files, manifest.time());
-    Directories.syncAll(files);
+    new RecoveryNotes(files).restoredFrom(manifest.time());
   }
 
   private FileChannel open(Entry entry) {

@@ -74,6 +74,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Storage.Groups.class,
           StoreStats.class,
           StoreCondition.class,
+          RecoveryState.class,
           StoreCondition.CheckTables.class,
           Compaction.class,
           Compaction.Request.class,

@@ -35,6 +35,7 @@ public sealed interface Query
         Query.Arrivals,
         Query.Stats,
         Query.Condition,
+        Query.Recovery,
         Query.IsFormerPerson,
         Query.NewestMessage,
         Query.MissingRecords,
@@ -197,6 +198,9 @@ public sealed interface Query
 
   /** The condition of the store, answered by {@link StoreCondition}. */
   record Condition() implements Query {}
+
+  /** Answered by {@link RecoveryState}. */
+  record Recovery() implements Query {}
 
   /**
    * Asks which writes the store does not show yet, answered by the same query with only those. An

@@ -188,6 +188,10 @@ public final class ReaderClient {
     return ask(new Query.Condition());
   }
 
+  public Future<RecoveryState> recovery() {
+    return ask(new Query.Recovery());
+  }
+
   private <T> Future<T> ask(Query query) {
     if (inFlight >= maxInFlight) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("too many queries wait"));

@@ -14,7 +14,6 @@ import java.util.List;
  * @param commitP50Micros median time that records of the last minutes waited for their commit; 0 if
  *     there were none
  * @param commitP99Micros the 99th percentile of it
- * @param lastBackupMs when the last backup was made, 0 if there was none
  * @param check the last check of all tables
  */
 public record StoreCondition(
@@ -26,7 +25,6 @@ public record StoreCondition(
     long messages,
     long commitP50Micros,
     long commitP99Micros,
-    long lastBackupMs,
     TableCheck check) {
 
   /**
@@ -63,5 +61,5 @@ public record StoreCondition(
   /** Shown while the store does not answer. */
   public static final StoreCondition UNKNOWN =
       new StoreCondition(
-          "the store does not answer", 0, 0, 0, Limits.NONE, 0, 0, 0, 0, TableCheck.NONE);
+          "the store does not answer", 0, 0, 0, Limits.NONE, 0, 0, 0, TableCheck.NONE);
 }

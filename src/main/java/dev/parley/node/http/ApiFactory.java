@@ -170,7 +170,7 @@ final class ApiFactory {
     addresses = node.addresses();
     metrics = new HttpMetrics(meters, options.limits().memoryBytes());
     CertificateMetrics.register(meters, certificates, clock);
-    scraper = new MetricsScraper(meters, metrics, clock);
+    scraper = new MetricsScraper(meters, metrics, node, clock);
     streamQuota = new StreamQuota(options.streams(), options.limits().connections());
     streamMetrics = new StreamMetrics(meters, streamQuota);
     replicationMetrics = new ReplicationMetrics(meters);
@@ -237,7 +237,7 @@ final class ApiFactory {
   /** The verticles that work in the background: health checks, notifications, the roster. */
   List<Deployable> backgroundVerticles() {
     List<Deployable> verticles = new ArrayList<>();
-    HealthMonitor monitor = new HealthMonitor(members::lacksNode);
+    HealthMonitor monitor = new HealthMonitor(node, members::lacksNode);
     verticles.add(
         new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel, certificates));
     if (push.isOn()) {

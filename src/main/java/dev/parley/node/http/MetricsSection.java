@@ -11,6 +11,7 @@ import dev.parley.node.http.events.StreamMetrics;
 import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.http.monitor.LoopDelay;
 import dev.parley.node.http.monitor.NetworkMetrics;
+import dev.parley.node.http.monitor.SurvivalMetrics;
 import dev.parley.node.http.pages.GeneratedSection;
 import dev.parley.node.http.pool.PoolOptions;
 import dev.parley.node.http.push.PushMetrics;
@@ -101,6 +102,7 @@ public final class MetricsSection implements GeneratedSection {
     http.answered(Endpoint.NODE, 200, 0);
     new StreamMetrics(registry, new StreamQuota(options.streams(), options.limits().connections()));
     new ReplicationMetrics(registry);
+    new SurvivalMetrics(registry);
     new NetworkMetrics(registry, InstantSource.system()).update(withOnePeer());
     new PushMetrics(registry, WebPush.load(PushOptions.DEFAULT, PoolOptions.NONE).subscriptions());
     LoopDelay.register(0, registry);

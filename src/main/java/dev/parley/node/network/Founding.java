@@ -6,9 +6,12 @@ import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.network.NetworkFile.Stage;
 import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NodeId;
@@ -21,12 +24,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Signs the first ops of a network: its roster with this node, and a group for everyone. */
-final class Founding {
+public final class Founding {
 
   /** Each key creates one chat in this way, so the id is unique without a random nonce. */
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private Founding() {}
+
+  /** The id of the network that this key has founded. */
+  public static Hash networkOf(Address root) {
+    return Ids.groupChat(root, ChatKind.NETWORK, NONCE);
+  }
 
   /**
    * The file of a new network. Its ops are stamped already, so each start can store the same ones

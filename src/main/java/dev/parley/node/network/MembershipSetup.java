@@ -109,7 +109,7 @@ public final class MembershipSetup {
       throw cannotSaveRootKey(e);
     }
     LOG.info(
-        "founded a private network{}. Whoever has {} owns it: keep a copy in a safe place",
+        "founded a private network{}. Whoever has {} owns it: save it with `parley save-keys`",
         options.access() == null ? ", because " + exposure.reason() : "",
         RootKeyFile.in(node.data()));
     if (hasRecords) {

@@ -14,14 +14,16 @@ import java.nio.file.StandardCopyOption;
  */
 public final class RootKeyFile {
 
+  public static final String NAME = "root.key";
+
   private RootKeyFile() {}
 
   public static Path in(Path data) {
-    return data.resolve("root.key");
+    return data.resolve(NAME);
   }
 
   /** Null if the file is not there. */
-  static SigningKey read(Path data) throws IOException {
+  public static SigningKey read(Path data) throws IOException {
     try {
       return SigningKey.of(HexSecretFile.read(in(data)));
     } catch (NoSuchFileException e) {

@@ -12,17 +12,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Remembers when peers were last connected. For the host's loop only. */
+/**
+ * Remembers when peers were last connected, and when they last had the same records. For the host's
+ * loop only.
+ */
 final class LastSeenPeers implements PeerListener {
 
   /** With more peers, the one that has been away for longest is forgotten. */
-  private static final int MAX_PEERS = 1_024;
+  static final int MAX_PEERS = 1_024;
 
   private static final PeerBytes.Total NOTHING = new PeerBytes.Total(0, 0);
 
   private final Host host;
   private final RecordVerifier verifier;
   private final Map<PeerId, Long> leftAt = new BoundedMap<>(MAX_PEERS);
+
+  private final Map<PeerId, Long> equalAt = new BoundedMap<>(MAX_PEERS);
 
   LastSeenPeers(Host host, RecordVerifier verifier) {
     this.host = host;
@@ -35,7 +40,16 @@ final class LastSeenPeers implements PeerListener {
     leftAt.put(peer, verifier.nowMs());
   }
 
-  List<NetworkState.Contact> list() {
+  /** Adds what was known before the start. */
+  void remember(Map<PeerId, Long> wereEqualAt) {
+    equalAt.putAll(wereEqualAt);
+    wereEqualAt.forEach(leftAt::putIfAbsent);
+  }
+
+  List<NetworkState.Contact> list(List<NetworkState.Peer> connected) {
+    connected.stream()
+        .filter(peer -> peer.equalAt() > 0)
+        .forEach(peer -> equalAt.put(PeerId.parse(peer.id()), peer.equalAt()));
     Map<PeerId, Long> seen = new LinkedHashMap<>(leftAt);
     host.connections().forEach(connection -> seen.put(connection.remotePeer(), verifier.nowMs()));
     Map<String, PeerBytes.Total> totals = verifier.peerBytes().lastDay();
@@ -45,7 +59,11 @@ final class LastSeenPeers implements PeerListener {
           PeerBytes.Total total = totals.getOrDefault(peer.toString(), NOTHING);
           contacts.add(
               new NetworkState.Contact(
-                  peer.toString(), time, total.bytes(), total.strangerBytes()));
+                  peer.toString(),
+                  time,
+                  equalAt.getOrDefault(peer, 0L),
+                  total.bytes(),
+                  total.strangerBytes()));
         });
     return contacts;
   }

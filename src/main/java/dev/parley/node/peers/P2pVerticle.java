@@ -62,12 +62,15 @@ public final class P2pVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(P2pVerticle.class);
 
+  private static final long SAVE_EQUAL_TIMES_MS = 10 * 60_000;
+
   private final ParleyOptions options;
   private final PrivateKey key;
   private final Addresses addresses;
   private final NodeMembership membership;
   private final Future<URI> url;
   private final WebSocketAccess webSocket;
+  private final EqualTimesFile equalTimes;
   private volatile WebSocketPeers webSocketPeers;
   private NodeWorkerPool workers;
   private OperatorPeers operatorPeers;
@@ -105,6 +108,7 @@ public final class P2pVerticle extends VerticleBase {
     this.key = key;
     this.addresses = addresses;
     this.webSocket = WebSocketAccess.of(options, membership.access());
+    this.equalTimes = new EqualTimesFile(options.data());
   }
 
   @Override
@@ -229,7 +233,19 @@ public final class P2pVerticle extends VerticleBase {
       return Future.succeededFuture();
     }
     roster = new RosterWatch(vertx, addresses, privatePeers::rosterChanged);
-    return privatePeers.start();
+    vertx.setPeriodic(SAVE_EQUAL_TIMES_MS, tick -> saveEqualTimes());
+    return vertx
+        .executeBlocking(equalTimes::read)
+        .onSuccess(peers.contacts()::remember)
+        .compose(read -> privatePeers.start());
+  }
+
+  private Future<Void> saveEqualTimes() {
+    if (privatePeers == null) {
+      return Future.succeededFuture();
+    }
+    List<NetworkState.Contact> contacts = peers.contacts().list(peers.peerStates());
+    return vertx.executeBlocking(() -> equalTimes.write(contacts));
   }
 
   private Future<?> started(Host listening) {
@@ -315,6 +331,7 @@ public final class P2pVerticle extends VerticleBase {
   /** Vert.x has already stopped the child verticles. */
   @Override
   public Future<?> stop() {
+    Future<Void> saved = saveEqualTimes();
     if (privatePeers != null) {
       roster.close();
       privatePeers.close();
@@ -322,6 +339,10 @@ public final class P2pVerticle extends VerticleBase {
     if (pool != null) {
       pool.close();
     }
-    return discovery.close().eventually(host::close).onComplete(closed -> workers.close());
+    return discovery
+        .close()
+        .eventually(host::close)
+        .eventually(() -> saved)
+        .onComplete(closed -> workers.close());
   }
 }

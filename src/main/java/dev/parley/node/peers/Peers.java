@@ -77,18 +77,23 @@ public final class Peers {
         Comparator.comparing((Multiaddr address) -> Reach.of(address.withoutPeer())).reversed();
     List<String> addresses =
         reachable().stream().sorted(widestFirst).map(Multiaddr::toString).toList();
+    List<NetworkState.Peer> connected = peerStates();
     return new NetworkState(
         addresses,
         sync.isCatchingUp(),
-        peerStates(),
-        contacts.list(),
+        connected,
+        contacts.list(connected),
         gossip.state(),
         sync.state(),
         discovery,
         files);
   }
 
-  private List<NetworkState.Peer> peerStates() {
+  LastSeenPeers contacts() {
+    return contacts;
+  }
+
+  List<NetworkState.Peer> peerStates() {
     Map<PeerId, PeerScore> scores = new HashMap<>();
     for (PeerScore score : pubsub.scores()) {
       scores.put(score.peer(), score);

@@ -8,6 +8,7 @@ import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.OptionalAnswer;
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.StoreStats;
@@ -85,6 +86,7 @@ public final class StoreReads {
   private final StorageReads storage;
   private final NotificationReads notifications;
   private final ConditionReads conditions;
+  private final RecoveryReads recovery;
   private final OpCursors opCursors;
 
   StoreReads(
@@ -113,6 +115,7 @@ public final class StoreReads {
     messages = new MessageReads(database, groups, origins);
     opCursors = new OpCursors(database);
     conditions = new ConditionReads(database, roster, opCursors, purged, this::identity);
+    recovery = new RecoveryReads(database, roster, this::identity);
     files = new FileReads(database, purged);
     inbox = new InboxReads(database, groups, origins, recentMessages);
     notifications = new NotificationReads(database, groups, origins, recentMessages);
@@ -179,6 +182,8 @@ public final class StoreReads {
       return new ArrivalReads(database, purged).page(asked);
     } else if (query instanceof Query.Condition) {
       return health.condition(database.damage().check());
+    } else if (query instanceof Query.Recovery) {
+      return new RecoveryState(health.saved(), recovery.roster());
     } else {
       return stats();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.cli.shell.Failure;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
@@ -40,12 +41,23 @@ class HealthFormatTest {
   }
 
   @Test
-  void the_age_of_the_last_backup_follows_the_summary() {
-    JsonObject seen = seen("").put("node", new JsonObject().put("now", 4 * 3_600_000L));
-    assertThat(HealthFormat.of(seen.put("last_backup", 3_600_000L), NODE).get(1))
-        .startsWith("Last backup: 3 hours ago (");
-    assertThat(HealthFormat.of(seen.putNull("last_backup"), NODE).get(1))
-        .startsWith("No backup yet");
+  void a_fact_has_a_sign_and_only_one_that_needs_it_a_step() {
+    JsonArray facts =
+        JsonArray.of(
+            JsonObject.of("risk", "ok", "text", "Two admins.", "step", null, "help", "/docs/a"),
+            JsonObject.of(
+                "risk", "warning", "text", "No backup.", "step", "Make one.", "help", "/docs/b"));
+    assertThat(HealthFormat.of(seen("").put("survival", facts), NODE))
+        .endsWith("+ Two admins.", "! No backup.", "  Make one.", "  http://127.0.0.1:3000/docs/b");
+  }
+
+  @Test
+  void links_lead_to_the_public_url_unless_that_has_no_certificate() {
+    JsonObject seen = seen("").put("node", JsonObject.of("url", "https://chat.example.org"));
+    assertThat(HealthFormat.of(seen, NODE)).endsWith("  https://chat.example.org/docs/run/network");
+
+    seen.getJsonArray("problems").getJsonObject(0).put("code", "no_certificate");
+    assertThat(HealthFormat.of(seen, NODE)).endsWith("  http://127.0.0.1:3000/docs/run/network");
   }
 
   @Test
@@ -57,7 +69,8 @@ class HealthFormatTest {
     JsonObject seen =
         new JsonObject(
             """
-            {"summary": "This node works.", "problems": [{"level": "warning", "since": 1767268800000,
+            {"summary": "This node works.", "node": {}, "survival": [],
+             "problems": [{"level": "warning", "since": 1767268800000,
              "title": "Nobody can dial this node", "remedy": "Open it.", "help": "/docs/run/network"}]}
             """);
     seen.getJsonArray("problems").getJsonObject(0).put("reason", reason);

@@ -60,7 +60,7 @@ class AttachmentsBackupTest {
   }
 
   private FileStore restore(Result result) {
-    Restore.run(result.backup(), directory.resolve("restored"), BackupProgress.NONE);
+    Restore.run(result.backup(), null, directory.resolve("restored"), BackupProgress.NONE);
     return records.storeIn(FileDirectory.in(directory.resolve("restored")));
   }
 

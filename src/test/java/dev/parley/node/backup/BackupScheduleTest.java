@@ -69,7 +69,55 @@ class BackupScheduleTest {
     restartAfter(Duration.ofHours(1));
     restartAfter(Duration.ofDays(5));
     assertThat(numbers()).containsExactly(2, 3);
-    assertThat(LastBackup.read(node.data)).isEqualTo(now.toEpochMilli());
+    assertThat(new RecoveryNotes(node.data).read(now).backupMs()).isEqualTo(now.toEpochMilli());
+  }
+
+  @Test
+  void changes_of_the_roster_are_backed_up_and_push_out_no_regular_backup() {
+    restartAfter(Duration.ZERO);
+    restartAfter(Duration.ofDays(1));
+    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    for (int hour = 0; hour < 3; hour++) {
+      now = now.plus(Duration.ofHours(1));
+      schedule.rosterChanged();
+      schedule.check();
+      schedule.check();
+    }
+    assertThat(numbers()).containsExactly(1, 2, 5);
+
+    restartAfter(Duration.ofHours(21));
+    assertThat(numbers()).containsExactly(2, 6);
+  }
+
+  @Test
+  void a_change_of_the_roster_stays_due_after_a_failure() throws IOException {
+    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    schedule.check();
+    Path key = options.keyFile();
+    Path away = Files.move(key, directory.resolve("away"));
+    schedule.rosterChanged();
+    schedule.check();
+    assertThat(warned()).hasSize(1);
+
+    Files.move(away, key);
+    now = now.plus(Duration.ofMinutes(15));
+    schedule.check();
+    assertThat(numbers()).containsExactly(1, 2);
+    assertThat(warned()).isEmpty();
+  }
+
+  @Test
+  void a_deleted_backup_is_not_reported_and_is_made_again() throws IOException {
+    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    RecoveryNotes notes = new RecoveryNotes(node.data);
+    schedule.check();
+    Directories.delete(new BackupDirectory(target).backups().get(0).folder());
+    assertThat(notes.read(now).backupMs()).isZero();
+
+    now = now.plus(Duration.ofMinutes(1));
+    schedule.check();
+    assertThat(notes.read(now).backupMs()).isEqualTo(now.toEpochMilli());
+    assertThat(notes.read(now).copyMs()).isZero();
   }
 
   @Test

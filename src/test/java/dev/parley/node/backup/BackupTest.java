@@ -65,7 +65,7 @@ class BackupTest {
 
   private Path restore(Backup backup) {
     Path restored = directory.resolve("restored-" + restores++);
-    Restore.run(backup, restored, BackupProgress.NONE);
+    Restore.run(backup, null, restored, BackupProgress.NONE);
     return restored;
   }
 
@@ -251,7 +251,7 @@ class BackupTest {
 
     assertThat(result.notes()).singleElement().asString().contains("bait", "another user");
     assertThat(restored.resolve("bait")).doesNotExist();
-    assertThat(Files.getOwner(node.data.resolve(LastBackup.NAME))).isEqualTo(user);
+    assertThat(Files.getOwner(node.data.resolve(RecoveryNotes.LAST_BACKUP))).isEqualTo(user);
     try (Stream<Path> all = Files.walk(restored)) {
       assertThat(all).allSatisfy(path -> assertThat(Files.getOwner(path)).isEqualTo(user));
     }
@@ -263,12 +263,13 @@ class BackupTest {
     Backup backup = backUp().backup();
     Path data = Files.setOwner(Files.createDirectory(directory.resolve("theirs")), user);
     Path bait = Files.setOwner(Files.createDirectory(data.resolve("restoring")), user);
-    assertThatThrownBy(() -> Restore.run(backup, data, BackupProgress.NONE))
+    assertThatThrownBy(() -> Restore.run(backup, null, data, BackupProgress.NONE))
         .hasMessageContaining("belongs to another user");
     Files.delete(bait);
 
     Restore.run(
         backup,
+        null,
         data,
         (done, total) ->
             assertThat(data).satisfies(it -> assertThat(Files.getOwner(it)).isNotEqualTo(user)));
@@ -314,7 +315,7 @@ class BackupTest {
         }
         String name = file.getFileName().toString();
         assertThat(problems(backup)).singleElement().asString().contains(backup.name(), name);
-        assertThatThrownBy(() -> Restore.run(backup, empty, BackupProgress.NONE))
+        assertThatThrownBy(() -> Restore.run(backup, null, empty, BackupProgress.NONE))
             .isInstanceOf(BackupException.Damaged.class)
             .hasMessageContaining(name);
         assertThat(empty).isEmptyDirectory();
@@ -372,6 +373,7 @@ class BackupTest {
               "1",
               "",
               1,
+              false,
               List.of(new Entry(path, 0, "", 0)),
               Attachments.NONE)
           .write(forged.folder());
@@ -396,11 +398,11 @@ class BackupTest {
   void a_restore_takes_an_empty_mount_point_and_refuses_any_other_directory() throws IOException {
     Backup backup = backUp().backup();
     Path mounted = Files.createDirectories(directory.resolve("disk/lost+found")).getParent();
-    Restore.run(backup, mounted, BackupProgress.NONE);
+    Restore.run(backup, null, mounted, BackupProgress.NONE);
     assertThat(digestOf(mounted)).isEqualTo(node.digest());
 
     List<Path> before = filesIn(node.data);
-    assertThatThrownBy(() -> Restore.run(backup, node.data, BackupProgress.NONE))
+    assertThatThrownBy(() -> Restore.run(backup, null, node.data, BackupProgress.NONE))
         .hasMessageContaining("is not empty");
     assertThat(filesIn(node.data)).isEqualTo(before);
   }

@@ -10,6 +10,7 @@ import dev.parley.node.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Scanner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +42,7 @@ class KilledBackupTest {
     if (arguments[0].equals("backup")) {
       SampleNode.job(data, target).run(1, hang);
     } else {
-      Restore.run(new BackupDirectory(target).backups().get(0), data, hang);
+      Restore.run(new BackupDirectory(target).backups().get(0), null, data, hang);
     }
   }
 
@@ -81,7 +82,7 @@ class KilledBackupTest {
   @Test
   void a_killed_backup_harms_nothing_and_the_next_one_cleans_up() throws Exception {
     node.writeTable(300);
-    long before = LastBackup.read(node.data);
+    long before = new RecoveryNotes(node.data).read(Instant.now()).backupMs();
     startHanging("backup", node.data);
     assertThatThrownBy(() -> job.run(1, BackupProgress.NONE))
         .isInstanceOf(BackupException.Busy.class);
@@ -92,13 +93,16 @@ class KilledBackupTest {
     assertThat(job.target().unfinished()).isNotEmptyDirectory();
     assertThat(job.target().backups()).containsExactly(first);
     assertThat(new BackupCheck().problems(first, BackupProgress.NONE)).isEmpty();
-    assertThat(LastBackup.read(node.data)).isEqualTo(before);
+    assertThat(new RecoveryNotes(node.data).read(Instant.now()).backupMs()).isEqualTo(before);
     assertThat(Directories.list(node.data))
         .extracting(path -> path.getFileName().toString())
-        .containsExactly("db", LastBackup.NAME, "node.key");
+        .containsExactly("db", RecoveryNotes.LAST_BACKUP, "node.key");
 
     Restore.run(
-        job.run(1, BackupProgress.NONE).backup(), directory.resolve("new"), BackupProgress.NONE);
+        job.run(1, BackupProgress.NONE).backup(),
+        null,
+        directory.resolve("new"),
+        BackupProgress.NONE);
     assertThat(digestOf(directory.resolve("new"))).isEqualTo(node.digest());
     assertThat(job.target().unfinished()).doesNotExist();
   }
@@ -107,7 +111,7 @@ class KilledBackupTest {
   void no_node_starts_after_a_killed_restore_until_it_is_repeated() throws Exception {
     Path restored = Files.createDirectory(directory.resolve("new"));
     startHanging("restore", restored);
-    assertThatThrownBy(() -> Restore.run(first, restored, BackupProgress.NONE))
+    assertThatThrownBy(() -> Restore.run(first, null, restored, BackupProgress.NONE))
         .hasMessageContaining("another restore");
 
     process.destroyForcibly().waitFor();
@@ -115,7 +119,7 @@ class KilledBackupTest {
     assertThatThrownBy(() -> NodeFiles.requireDirectory(restored))
         .isInstanceOf(CannotStart.class)
         .hasMessageContaining("parley restore");
-    Restore.run(first, restored, BackupProgress.NONE);
+    Restore.run(first, null, restored, BackupProgress.NONE);
     NodeFiles.requireDirectory(restored);
     assertThat(digestOf(restored)).isEqualTo(node.digest());
   }

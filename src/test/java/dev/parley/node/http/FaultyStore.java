@@ -5,6 +5,7 @@ import dev.parley.node.bus.OptionalAnswer;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreCondition.TableCheck;
@@ -102,8 +103,9 @@ public final class FaultyStore {
                       0,
                       0,
                       0,
-                      0,
                       TableCheck.NONE)));
+    } else if (message.body() instanceof Query.Recovery) {
+      reply(() -> message.reply(new RecoveryState(RecoveryState.Saved.NOTHING, null)));
     } else if (message.body() instanceof Query.NewestMessage) {
       reply(() -> message.reply(Hlc.of(NEWEST_MS, 0)));
     } else if (message.body() instanceof Query.Members) {

@@ -9,8 +9,7 @@ import java.util.List;
  * @param addresses the addresses of this node, each with its peer id
  * @param catchingUp whether there are peers, but none was found to have the same records yet
  * @param peers the connected peers
- * @param contacts the peers that are or were connected since the start, as far as they are
- *     remembered
+ * @param contacts the peers that are or were connected, as far as they are remembered
  * @param gossip counters since the start
  * @param sync counters since the start
  */
@@ -46,10 +45,11 @@ public record NetworkState(
    * A peer that is or was connected.
    *
    * @param lastSeen when it was last connected; the present if it still is
+   * @param equalAt when it last had the same records as this node
    * @param bytes of the new records that it has brought in the last day
    * @param strangerBytes the part of them whose authors have no add in the roster
    */
-  public record Contact(String id, long lastSeen, long bytes, long strangerBytes) {}
+  public record Contact(String id, long lastSeen, long equalAt, long bytes, long strangerBytes) {}
 
   /**
    * A connected peer.
@@ -88,6 +88,11 @@ public record NetworkState(
     public Peer {
       mesh = List.copyOf(mesh);
       domains = List.copyOf(domains);
+    }
+
+    /** When both had the same records in every domain that both have. */
+    public long equalAt() {
+      return domains.stream().mapToLong(DomainState::equalAt).min().orElse(0);
     }
   }
 

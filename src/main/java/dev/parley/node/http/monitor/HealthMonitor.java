@@ -16,14 +16,17 @@ public final class HealthMonitor {
   private final RecentCounts counts = new RecentCounts();
   private final DiskForecast disk = new DiskForecast();
   private final PeerLog peers = new PeerLog();
+  private final NodeDescription node;
   private final BooleanSupplier isRemoved;
   private Map<Code, Problem> problems = Map.of();
+  private List<SurvivalFact> survival = List.of();
   private Observation now;
 
   /**
    * @param isRemoved whether the node has the roster of a private network that does not list it
    */
-  public HealthMonitor(BooleanSupplier isRemoved) {
+  public HealthMonitor(NodeDescription node, BooleanSupplier isRemoved) {
+    this.node = node;
     this.isRemoved = isRemoved;
   }
 
@@ -43,6 +46,7 @@ public final class HealthMonitor {
           finding.code(), new Problem(finding.code(), since, finding.reason(), finding.values()));
     }
     problems = found;
+    survival = Survival.facts(node, now.recovery(), now.network(), now.nowMs());
   }
 
   private List<Finding> findings() {
@@ -77,6 +81,11 @@ public final class HealthMonitor {
     return List.copyOf(problems.values());
   }
 
+  /** Whether the network would survive a loss; empty while the store does not answer. */
+  public List<SurvivalFact> survival() {
+    return survival;
+  }
+
   /** The connected and the recently lost peers; peers with problems come first. */
   public List<PeerView> peers() {
     return peers.peers();
@@ -97,8 +106,12 @@ public final class HealthMonitor {
     return switch (worst()) {
       case ERROR -> "failing";
       case WARNING -> "attention";
-      case NOTE -> "well";
+      case NOTE -> isAtRisk() ? "attention" : "well";
     };
+  }
+
+  private boolean isAtRisk() {
+    return survival.stream().anyMatch(fact -> fact.risk() == SurvivalFact.Risk.WARNING);
   }
 
   private Level worst() {
@@ -107,12 +120,13 @@ public final class HealthMonitor {
 
   /** The state in a few words. */
   public String summary() {
-    String first =
-        switch (worst()) {
-          case ERROR -> "";
-          case WARNING -> "This node works. ";
-          case NOTE -> "This node is well. ";
-        };
+    String first = "";
+    if (worst() == Level.NOTE) {
+      first =
+          isAtRisk()
+              ? "This node works, but one bad day could end the network. "
+              : "This node is well. ";
+    }
     String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
     long free = now.condition().freeBytes();
     String space = free == 0 ? "" : " " + Sizes.text(free) + " free.";

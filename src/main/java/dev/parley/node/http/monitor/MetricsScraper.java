@@ -1,5 +1,6 @@
 package dev.parley.node.http.monitor;
 
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
@@ -17,8 +18,18 @@ public final class MetricsScraper {
   private final HttpMetrics http;
   private final NetworkMetrics network;
   private final FileMetrics files;
+  private final SurvivalMetrics survival;
+  private final NodeDescription node;
+  private final InstantSource clock;
 
-  public MetricsScraper(PrometheusMeterRegistry registry, HttpMetrics http, InstantSource clock) {
+  public MetricsScraper(
+      PrometheusMeterRegistry registry,
+      HttpMetrics http,
+      NodeDescription node,
+      InstantSource clock) {
+    this.node = node;
+    this.clock = clock;
+    this.survival = new SurvivalMetrics(registry);
     this.registry = registry;
     this.http = http;
     this.network = new NetworkMetrics(registry, clock);
@@ -29,13 +40,19 @@ public final class MetricsScraper {
    * Takes milliseconds, so call it on a worker thread.
    *
    * @param stats null if the store does not answer
+   * @param recovery null then too
    */
   public String scrape(
-      StoreStats stats, FileStats ofFiles, StoreCondition condition, NetworkState state) {
+      StoreStats stats,
+      FileStats ofFiles,
+      StoreCondition condition,
+      RecoveryState recovery,
+      NetworkState state) {
     http.store(stats == null ? HttpMetrics.NO_STORE : stats, condition);
     http.network(state.discovery().warnings());
     files.update(ofFiles);
     network.update(state);
+    survival.update(recovery, Survival.facts(node, recovery, state, clock.millis()));
     return registry.scrape(CONTENT_TYPE);
   }
 }

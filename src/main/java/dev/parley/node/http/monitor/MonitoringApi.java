@@ -1,6 +1,7 @@
 package dev.parley.node.http.monitor;
 
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
@@ -142,8 +143,9 @@ public final class MonitoringApi {
     Future<StoreStats> stats = reader.stats().otherwise(HttpMetrics.NO_STORE);
     Future<StoreCondition> condition = reader.condition().otherwise(StoreCondition.UNKNOWN);
     Future<FileStats> ofFiles = files.stats().otherwise(FileStats.NONE);
+    Future<RecoveryState> recovery = reader.recovery().otherwiseEmpty();
     Future<String> text =
-        Future.all(stats, condition, networkState, ofFiles)
+        Future.all(stats, condition, recovery, networkState, ofFiles)
             .compose(
                 known ->
                     vertx.executeBlocking(
@@ -152,6 +154,7 @@ public final class MonitoringApi {
                                 stats.result(),
                                 ofFiles.result(),
                                 condition.result(),
+                                recovery.result(),
                                 networkState.result())));
     call.then(text, scraped -> send(call, scraped));
   }

@@ -11,14 +11,20 @@ import java.util.Map;
  *
  * @param id the peer id for which requests are signed
  * @param version the version of the software
+ * @param releasedMs when that version was released, in milliseconds since 1970
  * @param listening ports of other servers in the process by name, for {@code /health/ready}
  * @param url where others reach the node; null if the operator has not said it
  */
 public record NodeDescription(
-    NodeId id, String version, Map<String, Integer> listening, URI url, FormerUrls formerUrls) {
+    NodeId id,
+    String version,
+    long releasedMs,
+    Map<String, Integer> listening,
+    URI url,
+    FormerUrls formerUrls) {
 
   public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
-    this(id, version, listening, null, FormerUrls.none());
+    this(id, version, 0, listening, null, FormerUrls.none());
   }
 
   /** The event bus addresses of the writer, the reader and the network. */

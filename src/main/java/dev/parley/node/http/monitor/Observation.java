@@ -1,5 +1,6 @@
 package dev.parley.node.http.monitor;
 
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
@@ -9,6 +10,7 @@ import dev.parley.node.http.server.Incidents;
 /**
  * The state of a node at one time.
  *
+ * @param recovery null if the store does not answer
  * @param networkAnswers if false, {@code network} is only the last known state
  */
 public record Observation(
@@ -16,6 +18,7 @@ public record Observation(
     StoreStats store,
     FileStats files,
     StoreCondition condition,
+    RecoveryState recovery,
     NetworkState network,
     boolean networkAnswers,
     Incidents incidents) {}

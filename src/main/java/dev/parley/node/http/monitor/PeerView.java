@@ -47,7 +47,7 @@ public record PeerView(Peer peer, long lostMs) {
 
   /** When both had the same records in every domain that both have; 0 for never. */
   public long equalAt() {
-    return peer.domains().stream().mapToLong(DomainState::equalAt).min().orElse(0);
+    return peer.equalAt();
   }
 
   public long missingHere() {

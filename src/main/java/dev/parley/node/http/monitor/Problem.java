@@ -44,7 +44,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "This node takes no messages",
         "If the disk is full, free some space. Otherwise the node's log says what fails. The node"
             + " resumes by itself when the cause is gone.",
-        "run/problems#a-node-lags-behind"),
+        "run/bad-days#the-disk-is-full"),
     NODE_REMOVED(
         Level.ERROR,
         "This node is not in its network",
@@ -113,13 +113,13 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "The disk is nearly full",
         "Free space or enlarge the disk. The operator's page shows who stores the most.",
-        "run/problems"),
+        "run/bad-days#the-disk-is-full"),
     DISK_FILLING(
         Level.WARNING,
         "The disk will be full soon",
         "Enlarge the disk, or keep messages for fewer days: a setting of a private network, or else"
             + " store.retention_days on all nodes.",
-        "run/problems"),
+        "run/bad-days#the-disk-is-full"),
     P2P_SILENT(
         Level.WARNING,
         "The peer-to-peer part does not answer",

@@ -1,6 +1,7 @@
 package dev.parley.node.http.operator;
 
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
@@ -102,7 +103,12 @@ public final class HealthVerticle extends VerticleBase {
         () ->
             Buffer.buffer(
                 report.with(
-                    scraper.scrape(now.store(), now.files(), now.condition(), now.network()))));
+                    scraper.scrape(
+                        now.store(),
+                        now.files(),
+                        now.condition(),
+                        now.recovery(),
+                        now.network()))));
   }
 
   /** The latest health state, refreshed if it is older than a second. */
@@ -129,8 +135,10 @@ public final class HealthVerticle extends VerticleBase {
             .otherwise(StoreCondition.UNKNOWN);
     Future<FileStats> ofFiles =
         files.stats().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwise(FileStats.NONE);
+    Future<RecoveryState> recovery =
+        reader.recovery().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
     refreshing =
-        Future.all(peers, stats, ofFiles, condition)
+        Future.all(peers, stats, ofFiles, condition, recovery)
             .map(
                 all -> {
                   monitor.observe(
@@ -139,6 +147,7 @@ public final class HealthVerticle extends VerticleBase {
                           stats.result(),
                           ofFiles.result(),
                           condition.result(),
+                          recovery.result(),
                           peers.result() == null ? lastNetwork() : peers.result(),
                           peers.result() != null,
                           metrics.incidents()));

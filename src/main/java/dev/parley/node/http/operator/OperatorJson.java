@@ -10,6 +10,7 @@ import dev.parley.node.http.monitor.HealthMonitor;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.monitor.PeerView;
 import dev.parley.node.http.monitor.Problem;
+import dev.parley.node.http.monitor.SurvivalFact;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.CertifiedKey;
 import dev.parley.protocol.Domain;
@@ -47,6 +48,8 @@ final class OperatorJson {
     json.object().field("state", seen.state()).field("summary", seen.summary());
     json.name("problems").array();
     seen.problems().forEach(this::problem);
+    json.endArray().name("survival").array();
+    seen.survival().forEach(this::fact);
     json.endArray();
     node();
     certificate(certificates.current());
@@ -73,9 +76,26 @@ final class OperatorJson {
     json.field("help", problem.code().help()).end();
   }
 
+  private void fact(SurvivalFact fact) {
+    json.object().field("code", fact.topic().toString()).field("risk", fact.risk().toString());
+    json.field("text", fact.text());
+    optionalText("step", fact.step());
+    time("time", fact.timeMs()).field("help", fact.topic().help()).end();
+  }
+
+  private void optionalText(String name, Object text) {
+    json.name(name);
+    if (text == null) {
+      json.nullValue();
+    } else {
+      json.string(text.toString());
+    }
+  }
+
   private void node() {
     json.name("node").object().field("peer_id", node.id().toString());
     json.field("version", node.version()).field("started", startedMs);
+    optionalText("url", node.url());
     json.field("now", seen.now().nowMs()).name("log");
     if (log.level() == null) {
       json.nullValue();
@@ -150,9 +170,7 @@ final class OperatorJson {
     json.field("files_missing", seen.now().network().files().missingBytes());
     optional("full_in_ms", seen.diskFullInMs());
     json.end();
-    if (!condition.equals(StoreCondition.UNKNOWN)) {
-      time("last_backup", condition.lastBackupMs());
-    }
+
     json.name("check");
     check(condition.check());
   }

@@ -198,10 +198,7 @@ public final class HttpMetrics {
         "parley.store.disk.free.min",
         "Writes are refused with fewer free bytes",
         StoreCondition::minFreeBytes);
-    Gauge.builder("parley.backup.timestamp", this, own -> own.condition.lastBackupMs() / 1e3)
-        .description("When the last backup was made, in seconds since 1970; 0 if there was none")
-        .baseUnit("seconds")
-        .register(registry);
+
     commits("0.5", StoreCondition::commitP50Micros);
     commits("0.99", StoreCondition::commitP99Micros);
     for (Warning.Code code : Warning.Code.values()) {

@@ -1,10 +1,10 @@
 package dev.parley.node.store.db;
 
+import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreCondition.TableCheck;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ public final class StoreHealth {
   private volatile long lowFreeBytes;
   private volatile long minFreeBytes;
   private volatile Supplier<StoreCondition.Limits> limits = () -> StoreCondition.Limits.NONE;
-  private volatile LongSupplier lastBackupMs = () -> 0;
+  private volatile Supplier<RecoveryState.Saved> saved = () -> RecoveryState.Saved.NOTHING;
   private volatile long purgedBytes;
   private final AtomicLong undoVersion = new AtomicLong();
   private volatile String failure;
@@ -52,9 +52,13 @@ public final class StoreHealth {
     limits = inForce;
   }
 
-  /** Sets where the condition gets the time of the last backup. It may block on the disk. */
-  public void setLastBackup(LongSupplier timeMs) {
-    lastBackupMs = timeMs;
+  /** Sets what tells of backups and saved keys. It may block on the disk. */
+  public void setSaved(Supplier<RecoveryState.Saved> inDataDirectory) {
+    saved = inDataDirectory;
+  }
+
+  public RecoveryState.Saved saved() {
+    return saved.get();
   }
 
   /** Whether the last write or sync failed. */
@@ -143,7 +147,6 @@ public final class StoreHealth {
         messages.get(),
         commitTimes.percentile(50),
         commitTimes.percentile(99),
-        lastBackupMs.getAsLong(),
         check);
   }
 

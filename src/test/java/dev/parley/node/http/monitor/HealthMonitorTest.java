@@ -25,7 +25,7 @@ class HealthMonitorTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
   private static final long HOUR = 60 * MINUTE;
 
-  private final HealthMonitor monitor = new HealthMonitor(() -> false);
+  private final HealthMonitor monitor = new HealthMonitor(SurvivalTest.NODE, () -> false);
   private String address = "/ip4/192.0.2.1/tcp/4001/p2p/x";
   private boolean openToStrangers;
   private long now = 1_767_225_600_000L;
@@ -85,6 +85,7 @@ class HealthMonitorTest {
             null,
             FileStats.NONE,
             StoreCondition.UNKNOWN,
+            null,
             NetworkState.ALONE,
             true,
             incidents));
@@ -279,8 +280,8 @@ class HealthMonitorTest {
                 messages,
                 0,
                 0,
-                0,
                 TableCheck.NONE),
+            null,
             new NetworkState(
                 List.of(address),
                 catchingUp,

@@ -1,0 +1,185 @@
+package dev.parley.node.backup;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
+import dev.parley.crypto.InvalidKey;
+import dev.parley.crypto.Mnemonic;
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.network.Founding;
+import dev.parley.node.network.NetworkFile;
+import dev.parley.node.network.RootKeyFile;
+import dev.parley.protocol.Hash;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What no other node has, as a text to print and to type in again. With it, a new server takes the
+ * place of this node. Each key is 24 words with a checksum.
+ *
+ * @param root null if the node does not have the root key
+ */
+public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
+
+  private static final String ROOT = "Root key";
+  private static final String NODE = "Node key";
+  private static final String NETWORK = "Network";
+  private static final Pattern HEADING =
+      Pattern.compile("(?im)^\\h*(" + String.join("|", ROOT, NODE, NETWORK) + "):");
+
+  private static final int WORDS_PER_LINE = 6;
+  private static final int MAX_TEXT_BYTES = 16_384;
+
+  private static final String ABOUT =
+      """
+      Parley recovery keys
+
+      With this text, a new server can take the place of a lost one: type the
+      words below into a file, with their headings, and run `parley restore --keys`.
+      The numbers are not needed. Keep the text secret, and not on the server.
+      """;
+
+  /** Reads the keys of a node. Blocks on the disk. */
+  public static RecoveryKeys of(Path data, Path keyFile) {
+    if (!Files.isDirectory(data)) {
+      throw new BackupException("there is no data directory " + data);
+    }
+    Hash network = NetworkFile.networkOf(data);
+    if (network == null) {
+      throw new BackupException(
+          data
+              + " is not the data directory of a private network's node, so it has no keys to save");
+    }
+    try {
+      return new RecoveryKeys(network, HostKeyFile.load(keyFile), RootKeyFile.read(data));
+    } catch (IOException e) {
+      throw new BackupException("cannot read the node's keys", e);
+    }
+  }
+
+  /** Reads a file with the {@link #text}. Throws {@link BackupException} if that has a mistake. */
+  public static RecoveryKeys read(Path file) {
+    try {
+      return parse(new String(SecretFile.read(file, MAX_TEXT_BYTES), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new BackupException("cannot read the keys", e);
+    } catch (InvalidKey | Malformed e) {
+      throw new BackupException("cannot use the keys in " + file + ": " + e.getMessage());
+    }
+  }
+
+  static RecoveryKeys parse(String text) {
+    byte[] rootSecret = section(text, ROOT);
+    byte[] nodeSecret = section(text, NODE);
+    byte[] id = section(text, NETWORK);
+    if (nodeSecret == null) {
+      throw new Malformed("the heading \"" + NODE + ":\" is missing");
+    }
+    if (rootSecret == null && id == null) {
+      throw new Malformed("the heading \"%s:\" or \"%s:\" is missing".formatted(ROOT, NETWORK));
+    }
+    SigningKey root = rootSecret == null ? null : SigningKey.of(rootSecret);
+    return new RecoveryKeys(
+        id == null ? Founding.networkOf(root.address()) : Hash.of(id),
+        PrivateKey.of(KeyType.SECP256K1, nodeSecret),
+        root);
+  }
+
+  /** The bytes of the words between a heading and the next one; null without that heading. */
+  private static byte[] section(String text, String name) {
+    Matcher heading = HEADING.matcher(text);
+    while (heading.find()) {
+      if (heading.group(1).equalsIgnoreCase(name)) {
+        int start = heading.end();
+        String words = text.substring(start, heading.find() ? heading.start() : text.length());
+        try {
+          byte[] bytes = Mnemonic.parse(words).entropy();
+          if (bytes.length != Hash.LENGTH) {
+            throw new InvalidKey("12 of the 24 words are missing");
+          }
+          return bytes;
+        } catch (InvalidKey e) {
+          throw new Malformed("below \"%s:\", %s".formatted(name, e.getMessage()));
+        }
+      }
+    }
+    return null;
+  }
+
+  /** The secrets, with a few lines for whoever finds the paper in some years. */
+  public String text() {
+    StringBuilder text = new StringBuilder(ABOUT);
+    if (root == null) {
+      text.append("It has no root key, because that was not on the node.\n");
+    } else {
+      text.append("Whoever has the root key owns the network.\n");
+      append(text, ROOT, root.privateKey());
+    }
+    append(text, NODE, node.secret());
+    if (root == null || !Founding.networkOf(root.address()).equals(network)) {
+      append(text, NETWORK, network.toArray());
+    }
+    return text.toString();
+  }
+
+  private static void append(StringBuilder text, String name, byte[] bytes) {
+    text.append('\n').append(name).append(":\n");
+    String[] words = Mnemonic.of(bytes).words().split(" ");
+    for (int number = 1; number <= words.length; number++) {
+      String format = number % WORDS_PER_LINE == 0 ? "%3d %s\n" : "%3d %-9s";
+      text.append(String.format(Locale.ROOT, format, number, words[number - 1]));
+    }
+  }
+
+  /** Makes an empty directory the data directory of this node, without records. */
+  void writeNode(Path data) throws IOException {
+    PrivateFiles.write(data.resolve(DataFiles.KEY), node.encoded());
+    NetworkFile.createIfMissing(data, network);
+  }
+
+  /** Does nothing without a root key. */
+  void writeRootKey(Path data, Instant now) throws IOException {
+    if (root != null) {
+      String digits = HexFormat.of().formatHex(root.privateKey()) + "\n";
+      PrivateFiles.replace(RootKeyFile.in(data), digits.getBytes(StandardCharsets.US_ASCII));
+      RecoveryNotes notes = new RecoveryNotes(data);
+      if (!notes.isRootKeySaved()) {
+        notes.rootKeySaved(now);
+      }
+    }
+  }
+
+  /** Puts the root key into the data directory of a node of its network, which may be running. */
+  public void putBackRootKey(Path data) {
+    if (!network.equals(NetworkFile.networkOf(data))) {
+      throw new BackupException(
+          ("%s belongs to another network than these keys. If the node there has only just founded"
+                  + " one, stop it, empty the directory, and run this again")
+              .formatted(data));
+    }
+    if (root == null) {
+      throw new BackupException(
+          data + " has a node already, and these keys have no root key for it");
+    }
+    try {
+      writeRootKey(data, Instant.now());
+    } catch (IOException e) {
+      throw new BackupException("cannot write the root key", e);
+    }
+  }
+
+  /** Hides the keys, so that a log never contains them. */
+  @Override
+  public String toString() {
+    return "RecoveryKeys";
+  }
+}

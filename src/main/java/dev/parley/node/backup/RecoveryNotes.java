@@ -1,0 +1,137 @@
+package dev.parley.node.backup;
+
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.RecoveryState;
+import dev.parley.node.network.RootKeyFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The small files of a data directory that say when it was backed up, copied and restored, and when
+ * its root key was saved. Commands write them, and the node reports them. Each has a time in its
+ * first line. Methods block on the disk.
+ */
+public record RecoveryNotes(Path data) {
+
+  /** Its second line is the backup's folder, if that is on the disk of the data directory. */
+  static final String LAST_BACKUP = "last-backup";
+
+  static final String LAST_COPY = "last-copy";
+  static final String RESTORED_FROM = "restored-from";
+  private static final String ROOT_KEY_SAVED = "root-key-saved";
+
+  /** Most devices have connected by then. */
+  private static final Duration RECENT_RESTORE = Duration.ofDays(7);
+
+  private static final int MAX_NOTE_BYTES = 8_192;
+
+  public RecoveryState.Saved read(Instant now) {
+    return new RecoveryState.Saved(
+        lastBackupMs(),
+        timeMs(LAST_COPY),
+        restoredMs(now),
+        timeMs(ROOT_KEY_SAVED),
+        Files.exists(RootKeyFile.in(data)));
+  }
+
+  private long lastBackupMs() {
+    return isLastBackupDeleted() ? 0 : timeMs(LAST_BACKUP);
+  }
+
+  /** Another disk is not looked at: it may be unplugged on purpose, or hang. */
+  boolean isLastBackupDeleted() {
+    try {
+      return lines(LAST_BACKUP).stream().skip(1).map(Path::of).anyMatch(Files::notExists);
+    } catch (InvalidPathException damaged) {
+      return false;
+    }
+  }
+
+  private long restoredMs(Instant now) {
+    try {
+      Instant restored = Files.getLastModifiedTime(data.resolve(RESTORED_FROM)).toInstant();
+      return restored.plus(RECENT_RESTORE).isAfter(now) ? timeMs(RESTORED_FROM) : 0;
+    } catch (IOException neverRestored) {
+      return 0;
+    }
+  }
+
+  boolean isRootKeySaved() {
+    return timeMs(ROOT_KEY_SAVED) != 0;
+  }
+
+  void backedUp(Path folder, Instant time) throws IOException {
+    if (isOnSameDisk(folder)) {
+      write(LAST_BACKUP, time + "\n" + folder.toAbsolutePath());
+    } else {
+      write(LAST_BACKUP, time.toString());
+      write(LAST_COPY, time.toString());
+    }
+  }
+
+  /** Bind mounts and subvolumes have the name of their device. */
+  private boolean isOnSameDisk(Path folder) {
+    try {
+      String disk = Files.getFileStore(ParleyOptions.database(data)).name();
+      return disk.equals(Files.getFileStore(folder).name());
+    } catch (IOException unknown) {
+      return true;
+    }
+  }
+
+  /** Notes that the last backup is on another machine too, and returns its time. */
+  public Instant copied() {
+    long backupMs = lastBackupMs();
+    if (backupMs == 0) {
+      throw new BackupException("there is no backup of " + data + " that could have been copied");
+    }
+    Instant time = Instant.ofEpochMilli(backupMs);
+    try {
+      write(LAST_COPY, time.toString());
+    } catch (IOException e) {
+      throw new BackupException("cannot note the copy", e);
+    }
+    return time;
+  }
+
+  void restoredFrom(Instant backupTime) throws IOException {
+    write(RESTORED_FROM, backupTime.toString());
+  }
+
+  /** From now on, backups leave out the root key. */
+  public void rootKeySaved(Instant time) throws IOException {
+    write(ROOT_KEY_SAVED, time.toString());
+  }
+
+  private long timeMs(String name) {
+    try {
+      return lines(name).stream()
+          .limit(1)
+          .map(Instant::parse)
+          .mapToLong(Instant::toEpochMilli)
+          .sum();
+    } catch (DateTimeException | ArithmeticException damaged) {
+      return 0;
+    }
+  }
+
+  private List<String> lines(String name) {
+    try (InputStream in = Files.newInputStream(data.resolve(name))) {
+      return new String(in.readNBytes(MAX_NOTE_BYTES), StandardCharsets.UTF_8).lines().toList();
+    } catch (IOException missing) {
+      return List.of();
+    }
+  }
+
+  private void write(String name, String text) throws IOException {
+    PrivateFiles.replace(data.resolve(name), (text + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Address;
+import java.util.List;
+
+/**
+ * What a node has that would bring its network back after a loss. Times are milliseconds since
+ * 1970, and 0 for never.
+ *
+ * @param roster null if the node is not private
+ */
+public record RecoveryState(Saved saved, Roster roster) {
+
+  /**
+   * What the data directory says about backups and keys.
+   *
+   * @param backupMs when the newest backup was made
+   * @param copyMs the same for the newest backup on another disk
+   * @param restoredMs the time of the backup that was restored in the last days
+   * @param rootKeySavedMs when the operator saved the root key
+   * @param hasRootKey whether the root key is in the data directory
+   */
+  public record Saved(
+      long backupMs, long copyMs, long restoredMs, long rootKeySavedMs, boolean hasRootKey) {
+
+    public static final Saved NOTHING = new Saved(0, 0, 0, 0, false);
+  }
+
+  /**
+   * @param admins how many people are admins
+   * @param nodes all nodes, with this one; empty until the roster has arrived
+   */
+  public record Roster(int admins, List<Node> nodes) {
+
+    public Roster {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  /**
+   * @param peerId empty if the node has not published its identity
+   * @param name what people call it: its name, its URL or its address
+   */
+  public record Node(Address address, String peerId, String name) {}
+}

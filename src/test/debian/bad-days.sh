@@ -1,0 +1,147 @@
+# shellcheck shell=bash disable=SC2154 # The variables are those of `run`, which sources this file.
+# Runs the commands of the page "Bad days" as they stand. After each event, Ada's phone must go on chatting.
+
+docs=src/main/resources/docs/run
+
+# block PAGE HEADING [NUMBER]: prints a block of code below a heading.
+block() {
+  awk -v heading="$2" -v wanted="${3:-1}" '
+    /^```/ { if (inside = !inside) number++; next }
+    !inside && /^#/ { sub(/^#+ /, ""); found = $0 == heading; number = 0 }
+    inside && found && number == wanted' "$docs/$1.md" | grep . || fail "$1.md has no code below: $2"
+}
+
+# follow MACHINE COMMANDS [ANSWER…]: enters each line. Each gets the answers, and all that they show stays on the screen.
+follow() {
+  local line
+  [[ $2 ]] || fail "there are no commands"
+  : >"$work/screens"
+  while read -r -u 3 line; do
+    # Doctor exits with 1 as long as it has a warning.
+    enter "$1" "$line" "${@:3}" || [[ $line == *doctor ]] || fail "on $1: $line"
+    cat "$work/screen" >>"$work/screens"
+  done 3<<<"$2"
+  mv "$work/screens" "$work/screen"
+  ((steps <= 5)) || fail "this took more than five commands"
+  steps=0
+}
+
+doctor_says() {
+  on server 'parley doctor' | tr -s ' \n' ' ' | tee /dev/stderr | grep -q -- "$1"
+}
+
+replace_machine() {
+  destroy "$1"
+  new_machine "$1"
+}
+
+write_restic_settings() {
+  block data 'A copy elsewhere' | sed 's|sftp:.*|/srv/elsewhere|' >"$work/server/root/restic.env"
+}
+
+get_ready() {
+  chapter "Before anything happens"
+  eventually on server 'find /var/backups/parley -name root.key | grep .'
+  follow server "$(block bad-days 'Before anything happens')"
+  shows 'root key was saved'
+  sed -n '/^Root key:/,/^Keep this text/p' "$work/screen" | grep '^ \|:$' >"$work/keys.txt"
+
+  enter server 'parley backup'
+  check server '! find "$(ls -d /var/backups/parley/* | tail -n 1)" -name root.key | grep .'
+  check server '! find /var/lib/parley /var/backups/parley ! -user parley | grep .'
+  write_restic_settings
+  block data 'A copy elsewhere' 2 >"$work/server/etc/cron.daily/parley-copy"
+  follow server "$(block data 'A copy elsewhere' 3)"
+  cp -a "$work/server/srv/elsewhere" "$work/"
+  eventually doctor_says '+ The last backup on another disk'
+  eventually on server 'parley doctor'
+}
+
+upgrade_fails() {
+  chapter "An upgrade has failed"
+  enter server 'apt-get -qq update && apt-get -qq -y upgrade'
+  shows 'could not start'
+  follow server "$(block bad-days 'An upgrade has failed' | sed "s/VERSION/$newer/")" y
+  shows 'Parley is running at'
+  check server "apt-get -qq -y upgrade && dpkg-query --show parley | grep -F $newer"
+  exchange 'after the failed upgrade'
+}
+
+disk_is_full() {
+  chapter "The disk is full"
+  on server 'cat /dev/zero >/var/cache/apt/archives/forgotten.deb' 2>/dev/null || true
+  eventually doctor_says 'takes no messages.*https://chat.example.org/docs/run/bad-days#the-disk-is-full'
+  follow server "$(block bad-days 'The disk is full')"
+  check server 'parley restore --from /var/backups/parley --check'
+  exchange 'after the full disk'
+  follow server "$(block bad-days 'The disk is full' 2)"
+}
+
+# server_is_gone HEADING
+server_is_gone() {
+  chapter "The server is gone. $1"
+  replace_machine server
+  if [[ $1 == 'With a backup' ]]; then
+    # The node at home must not help.
+    on home 'systemctl stop parley'
+    cp -a "$work/elsewhere" "$work/server/srv/"
+    write_restic_settings
+    follow server "$(block data 'A copy elsewhere' 4)"
+  fi
+  cp "$work/keys.txt" "$work/server/root/"
+  follow server "$(block bad-days "$1")" chat.example.org restore
+  eventually doctor_says 'The network has one admin.*The root key was saved'
+  eventually on server '! parley doctor | grep "no valid certificate"'
+  phone answer 'Ben before the upgrade' "Still here: $1"
+  on home 'systemctl start parley'
+  exchange "on the new server: $1"
+  check server 'parley network invite'
+}
+
+phone_is_lost() {
+  chapter "An admin has lost their phone"
+  follow server "$(block bad-days 'An admin has lost their phone')" y
+  rm -r "$work/phone"
+  phone return "$(link_on_screen)"
+  eventually doctor_says 'The network has one admin'
+  # A closed group has to accept her new account. The group for everybody has done so by itself.
+  group_name=General
+  exchange 'with the new phone'
+}
+
+domain_changes() {
+  chapter "The domain changes"
+  add_dns_record talk.example.org 203.0.113.10
+  follow server "$(block bad-days 'The domain changes')" talk.example.org yes
+  shows 'Passkeys do not move.*Parley is running at https://talk.example.org'
+  exchange 'at the old address'
+  phone move https://chat.example.org https://talk.example.org
+  address=https://talk.example.org
+  remove_dns_record chat.example.org
+  on home 'systemctl restart parley'
+  exchange 'at the new address'
+}
+
+home_is_broken_into() {
+  chapter "A node was broken into"
+  local node link
+  node=$(on home 'journalctl -u parley' | grep -o ' node=[0-9A-Za-z]*' | tail -n 1 | cut -d = -f 2)
+  cp -a "$work/home/root" "$work/ben"
+  replace_machine home
+  cp -a "$work/ben/." "$work/home/root"
+  follow server "$(block bad-days 'A node without the root key' | sed "s/NODE/$node/")"
+  shows "Nodes:.*$node"
+  link=$(link_on_screen)
+  enter home 'apt-get -qq install ./parley_*.deb' '' "$link"
+  exchange 'with the new node'
+  eventually on server 'parley doctor --json | grep "\"code\":\"nodes\",\"risk\":\"ok\""'
+}
+
+server_is_broken_into() {
+  chapter "The first server was broken into"
+  add_dns_record chat.example.org 203.0.113.10
+  replace_machine server
+  follow server "$(block bad-days 'The first server')" chat.example.org ''
+  rm -r "$work/phone"
+  phone found "$(link_on_screen)" >/dev/null
+}
