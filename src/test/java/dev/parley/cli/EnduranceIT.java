@@ -102,8 +102,7 @@ class EnduranceIT {
 
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> assertThat(chatter.outstanding()).as(chatter.firstFailure.get()).isZero());
+        .until(() -> chatter.outstanding() == 0 || chatter.firstFailure.get() != null);
     System.out.printf(
         "sent=%d answers=%s delivered=%s repeated=%s moves=%s failures=%s%n",
         chatter.sent(),
@@ -141,14 +140,17 @@ class EnduranceIT {
     }
     // A node that has just joined lacks people, and cannot continue the streams of the others yet.
     SigningKey last = people.get(LISTENERS - 1);
-    for (int i = 0; i < urls.size(); i++) {
-      URI from = urls.get(i);
-      URI to = urls.get((i + 1) % urls.size());
-      await()
-          .atMost(PATIENCE)
-          .pollInterval(Duration.ofSeconds(1))
-          .ignoreExceptions()
-          .until(() -> open(to, last, open(from, last, null).cursor()) instanceof LiveEvent.Ready);
+    // Whoever moves twice before the first stream is live takes the cursor to the third node.
+    for (URI from : urls) {
+      for (URI to : urls) {
+        await()
+            .atMost(PATIENCE)
+            .pollInterval(Duration.ofSeconds(1))
+            .pollDelay(Duration.ZERO)
+            .ignoreExceptions()
+            .until(
+                () -> open(to, last, open(from, last, null).cursor()) instanceof LiveEvent.Ready);
+      }
     }
     chatter = new Chatter(vertx, urls, people);
   }

@@ -58,7 +58,9 @@ class LostServerTest {
     network.stop("first");
 
     succeeds("restore", "--keys", keys, "--data", data("new"));
-    Parley next = network.start("new", options -> options.withHttp(options.http().listenOn("127.0.0.1", port)));
+    Parley next =
+        network.start(
+            "new", options -> options.withHttp(options.http().listenOn("127.0.0.1", port)));
 
     assertThat(next.peerId()).isEqualTo(lost.peerId());
     awaitDoctor("new", "one admin", "last held everything", "root key was saved");
