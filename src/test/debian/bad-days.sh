@@ -139,6 +139,7 @@ home_is_broken_into() {
 
 server_is_broken_into() {
   chapter "The first server was broken into"
+  address=https://chat.example.org
   add_dns_record chat.example.org 203.0.113.10
   replace_machine server
   follow server "$(block bad-days 'The first server')" chat.example.org ''

@@ -20,6 +20,7 @@ const phone = await chromium.launchPersistentContext(profile, {
 });
 const page = await phone.newPage();
 page.setDefaultTimeout(120_000);
+await page.addLocatorHandler(page.getByRole('dialog').getByRole('button', { name: 'Not now' }), later => later.click());
 
 async function found(link) {
   const response = await page.goto(link);
@@ -28,6 +29,8 @@ async function found(link) {
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Name of your team or club').fill('Riverside');
   await press(page, 'Create network');
+  await page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
+  await press(page, 'Back');
 
   await press(page, 'New chat');
   await newClosedGroup(page);
@@ -54,7 +57,7 @@ async function comeBack(link) {
   await page.goto(link);
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Your name').press('Enter');
-  await chatRow(page, 'General').waitFor();
+  await page.getByText('General').filter({ visible: true }).first().waitFor();
 }
 
 async function move(from, to) {

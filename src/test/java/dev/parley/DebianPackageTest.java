@@ -118,7 +118,7 @@ class DebianPackageTest {
   }
 
   @Test
-  void for_a_restore_it_starts_no_node_until_the_answer_changes() throws Exception {
+  void for_a_restore_it_starts_no_node_also_when_it_is_configured_again() throws Exception {
     assertThat(run(DPKG + "-i new.deb", "chat.example.org\nrestore\n")).contains("parley restore");
 
     assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
@@ -126,7 +126,8 @@ class DebianPackageTest {
     assertThat(calls()).noneMatch(call -> call.startsWith("deb-systemd-invoke"));
 
     run("DEBCONF_RECONFIGURE=1 $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0", "\n\n");
-    assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isFalse();
+    assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
+    assertThat(calls()).noneMatch(call -> call.startsWith("deb-systemd-invoke"));
   }
 
   @Test

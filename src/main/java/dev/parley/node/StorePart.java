@@ -139,7 +139,11 @@ final class StorePart implements NodePart {
 
   private Void scheduleBackups(Closers closers) {
     if (options.backup().directory() != null) {
-      BackupSchedule backups = new BackupSchedule(options, store.health().warnings());
+      BackupSchedule backups =
+          new BackupSchedule(
+              options,
+              store.health().warnings(),
+              () -> membership.isPrivate() && store.roster().current().nodes().isEmpty());
       if (membership.isPrivate()) {
         store.roster().onChange(roster -> backups.rosterChanged());
         // It may also have changed just before the node stopped.

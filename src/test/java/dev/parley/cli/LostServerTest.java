@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.cli.Shell.Result;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.backup.Restore;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -102,17 +103,29 @@ class LostServerTest {
       assertThat(fails("restore", "--keys", keys, "--from", backups, "--data", data("new")))
           .contains("of another node");
     }
+    Files.writeString(Path.of(server, "root.key"), "01".repeat(32));
+    assertThat(fails("save-keys", "--data", server)).contains("not the root key");
     Files.writeString(Path.of(keys), "Node key: one two");
     assertThat(fails("restore", "--keys", keys, "--data", data("new"))).contains("Node key:");
     assertThat(network.data("new")).doesNotExist();
   }
 
   @Test
+  void a_failed_restore_does_not_let_a_waiting_server_found_a_network() throws IOException {
+    Files.writeString(backUp().resolve("network.json"), "damaged");
+    Files.createDirectories(network.data("new").resolve("restoring"));
+
+    assertThat(fails("restore", "--from", backups, "--data", data("new"))).contains("damaged");
+    assertThat(Restore.isUnfinished(network.data("new"))).isTrue();
+  }
+
+  @Test
   void a_copy_counts_only_when_it_is_reported() {
-    assertThat(fails("backup", "--copied", "--data", server)).contains("no backup");
+    assertThat(fails("backup", "--copied", directory.toString(), "--data", server))
+        .contains("no backup");
     backUp();
     awaitDoctor("first", "! The backups are on this node's own disk");
-    succeeds("backup", "--copied", "--data", server);
+    succeeds("backup", "--copied", backups, "--data", server);
     awaitDoctor("first", "+ The last backup on another disk");
   }
 

@@ -7,16 +7,15 @@ import dev.parley.cli.shell.DataDirectory;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.node.DataSettings;
+import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
-import dev.parley.node.backup.RecoveryNotes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,10 +36,12 @@ public final class BackupCommand extends Command implements Callable<Integer> {
           "N",
           Integer.class,
           "How many backups to keep (default: the setting backup.keep, or as last time).");
-  private final Argument<Boolean> copied =
-      flag(
+  private final Argument<Path> copied =
+      option(
           "--copied",
-          "Make no backup, but note that you have just copied them to another machine.");
+          "DIR",
+          Path.class,
+          "Make no backup, but note that you have just copied this directory to another machine.");
   private final Argument<Boolean> json = flag("--json", "Print the result as JSON.");
 
   public BackupCommand() {
@@ -56,10 +57,8 @@ public final class BackupCommand extends Command implements Callable<Integer> {
       throw wrongUsage("--keep must be from 1 to " + BackupOptions.MAX_KEPT_BACKUPS);
     }
     DataSettings settings = data.settings();
-    if (copied.get()) {
-      return noteCopy(settings);
-    }
-    Path target = to.get() == null ? settings.backups() : to.get();
+    Path named = copied.get() == null ? to.get() : copied.get();
+    Path target = named == null ? settings.backups() : named;
     if (target == null) {
       throw wrongUsage(
           "name a directory with --to: there is no setting backup.directory for "
@@ -79,6 +78,10 @@ public final class BackupCommand extends Command implements Callable<Integer> {
             new BackupDirectory(target),
             settings.minFreeDiskBytes(),
             InstantSource.system());
+    if (copied.get() != null) {
+      printCopy(job.noteCopy());
+      return 0;
+    }
     // If the directory of the settings is missing, its disk may not be mounted.
     if (to.get() != null) {
       job.createTarget();
@@ -93,15 +96,13 @@ public final class BackupCommand extends Command implements Callable<Integer> {
     return 0;
   }
 
-  private int noteCopy(DataSettings settings) {
-    Instant time = new RecoveryNotes(settings.data()).copied();
+  private void printCopy(Backup backup) {
     out()
         .println(
             json.get()
-                ? JsonObject.of("time", time.toEpochMilli())
-                : "Noted that the last backup is on another machine too.");
+                ? RestoreCommand.json(backup, backup.manifest())
+                : "Noted that " + backup.name() + " is on another machine too.");
     out().flush();
-    return 0;
   }
 
   private void print(BackupJob.Result result) {

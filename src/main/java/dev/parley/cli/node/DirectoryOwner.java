@@ -79,8 +79,8 @@ final class DirectoryOwner {
     words.add(DATA + "=" + settings.data().toAbsolutePath());
     words.addAll(options(command, List.of(omitted)));
     ProcessBuilder process = new ProcessBuilder(words).inheritIO().redirectInput(input);
-    // The owner may not be allowed to read the file of settings.
-    process.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+    // The owner can read this environment, but perhaps not the file of settings.
+    process.environment().keySet().removeIf(name -> !name.matches("PATH|LANG|LC_.*|TZ|TERM"));
     process.environment().putAll(settings.variables());
     try {
       // The owner may have no access to the working directory.

@@ -85,6 +85,17 @@ public record BackupJob(
     }
   }
 
+  /** Notes that the target was copied to another machine, and returns its newest backup. */
+  public Backup noteCopy() {
+    String node = peerId();
+    Backup newest =
+        target
+            .newest(manifest -> manifest.node().equals(node))
+            .orElseThrow(() -> new BackupException(target.path() + " has no backup of this node"));
+    new RecoveryNotes(data).copied(newest.manifest().time());
+    return newest;
+  }
+
   String peerId() {
     if (!Files.isDirectory(data)) {
       throw new BackupException("there is no data directory " + data);

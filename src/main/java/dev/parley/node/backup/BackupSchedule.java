@@ -8,10 +8,13 @@ import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,7 @@ public final class BackupSchedule {
   private final BackupOptions options;
   private final BackupJob job;
   private final Warnings warnings;
+  private final BooleanSupplier isEmpty;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
@@ -55,7 +59,12 @@ public final class BackupSchedule {
   private Instant ended;
   private Duration pause = Duration.ZERO;
 
-  public BackupSchedule(ParleyOptions node, Warnings warnings) {
+  /**
+   * @param isEmpty whether the node still waits for its records. Its backups would then push out
+   *     those that have them
+   */
+  public BackupSchedule(ParleyOptions node, Warnings warnings, BooleanSupplier isEmpty) {
+    this.isEmpty = isEmpty;
     this.options = node.backup();
     this.warnings = warnings;
     this.job =
@@ -88,7 +97,7 @@ public final class BackupSchedule {
 
   /** Makes a backup if one is due. */
   void check() {
-    if (hasRegular() && !needsInterim()) {
+    if (isEmpty.getAsBoolean() || hasRegular() && !needsInterim()) {
       return;
     }
     try {
@@ -142,7 +151,8 @@ public final class BackupSchedule {
       throw e;
     }
     ended = job.clock().instant();
-    pause = Duration.between(result.manifest().time(), ended).multipliedBy(PAUSE_FACTOR);
+    Duration took = Duration.between(result.manifest().time(), ended);
+    pause = Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), RETRY));
     findNewest();
     LOG.info(
         "made the backup {}: {}, of which {} are new",

@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,6 +49,12 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
       words below into a file, with their headings, and run `parley restore --keys`.
       The numbers are not needed. Keep the text secret, and not on the server.
       """;
+
+  public RecoveryKeys {
+    if (root != null && !Founding.networkOf(root.address()).equals(network)) {
+      throw new BackupException("this is not the root key of the node's network");
+    }
+  }
 
   /** Reads the keys of a node. Blocks on the disk. */
   public static RecoveryKeys of(Path data, Path keyFile) {
@@ -78,6 +86,15 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
   }
 
   static RecoveryKeys parse(String text) {
+    List<String> headings =
+        HEADING
+            .matcher(text)
+            .results()
+            .map(found -> found.group(1).toLowerCase(Locale.ROOT))
+            .toList();
+    if (Set.copyOf(headings).size() < headings.size()) {
+      throw new Malformed("a heading is there twice; give the keys of one node only");
+    }
     byte[] rootSecret = section(text, ROOT);
     byte[] nodeSecret = section(text, NODE);
     byte[] id = section(text, NETWORK);
@@ -125,7 +142,8 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
       append(text, ROOT, root.privateKey());
     }
     append(text, NODE, node.secret());
-    if (root == null || !Founding.networkOf(root.address()).equals(network)) {
+    // The root key tells the network.
+    if (root == null) {
       append(text, NETWORK, network.toArray());
     }
     return text.toString();

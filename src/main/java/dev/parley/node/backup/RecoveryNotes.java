@@ -6,6 +6,7 @@ import dev.parley.node.network.RootKeyFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -77,29 +78,24 @@ public record RecoveryNotes(Path data) {
     }
   }
 
-  /** Bind mounts and subvolumes have the name of their device. */
+  /** Bind mounts and subvolumes have the name of their device. Memory is no other disk either. */
   private boolean isOnSameDisk(Path folder) {
     try {
       String disk = Files.getFileStore(ParleyOptions.database(data)).name();
-      return disk.equals(Files.getFileStore(folder).name());
+      FileStore other = Files.getFileStore(folder);
+      return disk.equals(other.name()) || other.type().matches("tmpfs|ramfs|overlay");
     } catch (IOException unknown) {
       return true;
     }
   }
 
-  /** Notes that the last backup is on another machine too, and returns its time. */
-  public Instant copied() {
-    long backupMs = lastBackupMs();
-    if (backupMs == 0) {
-      throw new BackupException("there is no backup of " + data + " that could have been copied");
-    }
-    Instant time = Instant.ofEpochMilli(backupMs);
+  /** Notes that the backup of this time is on another machine too. */
+  public void copied(Instant time) {
     try {
       write(LAST_COPY, time.toString());
     } catch (IOException e) {
       throw new BackupException("cannot note the copy", e);
     }
-    return time;
   }
 
   void restoredFrom(Instant backupTime) throws IOException {

@@ -98,6 +98,8 @@ public final class Restore {
     // Every new mount point belongs to root, but few nodes run as root.
     boolean wasRoots = isRoot && original.name().startsWith(ROOT + ":");
     Owner heir = wasRoots && manifest != null ? Owner.named(manifest.owner(), data) : original;
+    // It may be there to keep a node from founding a network, and then outlasts a failure.
+    boolean wasUnfinished = isUnfinished(data);
     PrivateFiles.createDirectory(unfinished);
     Path lockFile = unfinished.resolve("lock");
     try (FileChannel lock = Directories.tryLock(lockFile)) {
@@ -111,7 +113,7 @@ public final class Restore {
         write(files, progress);
         requireEmpty();
       } catch (IOException | RuntimeException failure) {
-        Directories.delete(unfinished);
+        Directories.delete(wasUnfinished ? files : unfinished);
         original.give(data.toRealPath());
         throw failure;
       }

@@ -57,7 +57,7 @@ class BackupScheduleTest {
 
   private void restartAfter(Duration time) {
     now = now.plus(time);
-    new BackupSchedule(options, warnings).check();
+    new BackupSchedule(options, warnings, () -> false).check();
   }
 
   @Test
@@ -76,7 +76,7 @@ class BackupScheduleTest {
   void changes_of_the_roster_are_backed_up_and_push_out_no_regular_backup() {
     restartAfter(Duration.ZERO);
     restartAfter(Duration.ofDays(1));
-    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    BackupSchedule schedule = new BackupSchedule(options, warnings, () -> false);
     for (int hour = 0; hour < 3; hour++) {
       now = now.plus(Duration.ofHours(1));
       schedule.rosterChanged();
@@ -91,7 +91,7 @@ class BackupScheduleTest {
 
   @Test
   void a_change_of_the_roster_stays_due_after_a_failure() throws IOException {
-    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    BackupSchedule schedule = new BackupSchedule(options, warnings, () -> false);
     schedule.check();
     Path key = options.keyFile();
     Path away = Files.move(key, directory.resolve("away"));
@@ -108,7 +108,7 @@ class BackupScheduleTest {
 
   @Test
   void a_deleted_backup_is_not_reported_and_is_made_again() throws IOException {
-    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    BackupSchedule schedule = new BackupSchedule(options, warnings, () -> false);
     RecoveryNotes notes = new RecoveryNotes(node.data);
     schedule.check();
     Directories.delete(new BackupDirectory(target).backups().get(0).folder());
@@ -118,6 +118,12 @@ class BackupScheduleTest {
     schedule.check();
     assertThat(notes.read(now).backupMs()).isEqualTo(now.toEpochMilli());
     assertThat(notes.read(now).copyMs()).isZero();
+  }
+
+  @Test
+  void a_node_that_waits_for_its_records_makes_no_backup() {
+    new BackupSchedule(options, warnings, () -> true).check();
+    assertThat(numbers()).isEmpty();
   }
 
   @Test
@@ -132,7 +138,7 @@ class BackupScheduleTest {
   @Test
   void a_missing_disk_is_a_warning_until_a_later_attempt_succeeds() throws IOException {
     Files.delete(target);
-    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    BackupSchedule schedule = new BackupSchedule(options, warnings, () -> false);
     schedule.check();
     assertThat(warned()).singleElement().asString().contains("there is no directory " + target);
 

@@ -7,9 +7,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.network.Founding;
-import dev.parley.protocol.Hash;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -35,19 +33,17 @@ class RecoveryKeysTest {
   }
 
   @Test
-  void the_network_is_written_out_if_it_does_not_follow_from_the_root_key() {
-    Hash other = Founding.networkOf(SigningKey.random().address());
-    for (SigningKey key : Arrays.asList(root, null)) {
-      RecoveryKeys read = RecoveryKeys.parse(new RecoveryKeys(other, node, key).text());
-      assertThat(read.network()).isEqualTo(other);
-      assertThat(read.node().peerId()).isEqualTo(node.peerId());
-      assertThat(read.root() == null).isEqualTo(key == null);
-    }
+  void without_a_root_key_the_network_is_written_out() {
+    RecoveryKeys read = RecoveryKeys.parse(new RecoveryKeys(keys.network(), node, null).text());
+    assertThat(read.network()).isEqualTo(keys.network());
+    assertThat(read.node().peerId()).isEqualTo(node.peerId());
+    assertThat(read.root()).isNull();
   }
 
   @Test
   void a_mistake_is_reported_with_its_place() {
     String text = keys.text();
+    assertThatThrownBy(() -> RecoveryKeys.parse(text + text)).hasMessageContaining("twice");
     assertThatThrownBy(() -> RecoveryKeys.parse(text.replaceFirst(" 7 [a-z]+", " 7 qqq")))
         .hasMessageContainingAll("Root key:", "word 7");
     assertThatThrownBy(() -> RecoveryKeys.parse(text.substring(0, text.indexOf("Node key:"))))

@@ -132,7 +132,7 @@ public final class Survival {
     if (isConnected && equalAt == 0) {
       return Risk.NOTE;
     }
-    return nowMs - equalAt < (isConnected ? BEHIND_MS : AWAY_MS) ? Risk.OK : Risk.WARNING;
+    return isWithin(equalAt, isConnected ? BEHIND_MS : AWAY_MS) ? Risk.OK : Risk.WARNING;
   }
 
   private SurvivalFact nodes() {
@@ -189,12 +189,17 @@ public final class Survival {
     if (isRecent(time)) {
       return SurvivalFact.ok(Topic.COPY, text, time);
     }
-    String step = "Copy the backups to another machine, and then run `parley backup --copied`.";
+    String step = "Copy the backups to another machine, and then run `parley backup --copied DIR`.";
     return new SurvivalFact(Topic.COPY, lossRisk(), text, step, time);
   }
 
   private boolean isRecent(long backupMs) {
-    return backupMs != 0 && nowMs - backupMs < OLD_BACKUP_MS;
+    return backupMs != 0 && isWithin(backupMs, OLD_BACKUP_MS);
+  }
+
+  /** A time far ahead is from a wrong clock, and would look fresh for ever. */
+  private boolean isWithin(long timeMs, long ageMs) {
+    return Math.abs(nowMs - timeMs) < ageMs;
   }
 
   /** Without a backup elsewhere, only another node keeps the records when this disk fails. */
@@ -211,7 +216,10 @@ public final class Survival {
           Topic.ROOT_KEY, "The root key was saved " + ago(time) + "." + where, time);
     }
     if (!saved.hasRootKey()) {
-      return SurvivalFact.ok(Topic.ROOT_KEY, "The root key is not on this node.", 0);
+      return SurvivalFact.ok(
+          Topic.ROOT_KEY,
+          "The root key is not on this node, which cannot tell whether it was saved.",
+          0);
     }
     return new SurvivalFact(
         Topic.ROOT_KEY,
@@ -250,7 +258,7 @@ public final class Survival {
   private String ago(long timeMs) {
     long minutes = TimeUnit.MILLISECONDS.toMinutes(nowMs - timeMs);
     if (minutes < 2) {
-      return "a moment ago";
+      return isWithin(timeMs, BEHIND_MS) ? "a moment ago" : "at a date in the future";
     }
     return (minutes < 120 ? minutes + " minutes" : HumanFormat.time(nowMs - timeMs)) + " ago";
   }

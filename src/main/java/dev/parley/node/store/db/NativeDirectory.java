@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 public final class NativeDirectory implements AutoCloseable {
 
   private static final String PREFIX = "parley-native-";
+  private static final String ROOT = "root";
 
   /** Twice the size of all libraries. */
   private static final long NEEDED_BYTES = 32L << 20;
@@ -37,6 +38,11 @@ public final class NativeDirectory implements AutoCloseable {
   public static NativeDirectory in(Path parent) throws IOException {
     if (!Files.isWritable(parent)) {
       throw new IOException(parent + " cannot be written to");
+    }
+    // That user could swap the library, and root would run it.
+    if (ROOT.equals(System.getProperty("user.name"))
+        && !ROOT.equals(Files.getOwner(parent).getName())) {
+      throw new IOException(parent + " belongs to another user");
     }
     if (DiskSpace.isBelow(parent, NEEDED_BYTES)) {
       throw new IOException(parent + " is full");

@@ -89,6 +89,9 @@ class SurvivalTest {
     saved = new Saved(now, now - 9 * DAY, 0, now, true);
     assertThat(warnings()).containsExactly(Topic.COPY);
     assertThat(fact(Topic.COPY).text()).contains("9 days ago");
+
+    saved = new Saved(now, now + 300 * DAY, 0, now, true);
+    assertThat(warnings()).containsExactly(Topic.COPY);
   }
 
   @Test
