@@ -27,7 +27,8 @@ follow() {
 }
 
 doctor_says() {
-  on server 'parley doctor' | tr -s ' \n' ' ' | tee /dev/stderr | grep -q -- "$1"
+  on server 'parley doctor' | tee "$work/screen" || true
+  tr -s ' \n' ' ' <"$work/screen" | grep -- "$1" >/dev/null
 }
 
 replace_machine() {
@@ -96,6 +97,18 @@ server_is_gone() {
   on home 'systemctl start parley'
   exchange "on the new server: $1"
   check server 'parley network invite'
+}
+
+restore_was_forgotten() {
+  chapter "The server is gone, and the new one has founded a network"
+  replace_machine server
+  cp "$work/keys.txt" "$work/server/root/"
+  enter server 'apt-get -qq install ./parley_*.deb' chat.example.org ''
+  shows 'NEW network.* https://chat.example.org/docs/run/bad-days'
+  follow server "$(block bad-days 'If you did not answer "restore"' && block bad-days 'With only another node' | sed 1d)"
+  eventually doctor_says 'The network has one admin.*The root key was saved'
+  eventually on server '! parley doctor | grep "no valid certificate"'
+  exchange 'after the second attempt'
 }
 
 phone_is_lost() {

@@ -32,10 +32,11 @@ test('admins and operators see whether the network would survive a bad day, and 
   visit('#operator', {}, async page => {
     const facts = card(page, 'Would the network survive a bad day?');
     await admin('unprepared')(page);
-    await page.getByRole('heading', { name: 'isn’t ready for a bad day' }).waitFor();
     await facts.getByText('The last backup was made 3 hours ago.').waitFor();
     assert.deepEqual(await facts.locator('code').allTextContents(), ['parley save-keys']);
     await inNetwork()(page);
+    await node('unprepared')(page);
+    await page.getByRole('heading', { name: 'isn’t ready for a bad day' }).waitFor();
     await node('alone')(page);
     await facts.getByText('There is no backup.').waitFor();
   }));

@@ -43,6 +43,8 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
       document.querySelector<HTMLElement>('.operator h1')?.focus({ preventScroll: true });
   }, [changes.value, overview, network]);
   const summary = { admin, network, overview, problem, view: { ...view, state } };
+  const survival = state && <Survival facts={state.survival} />;
+  const isAtRisk = state?.survival.some(({ risk }) => risk === 'warning');
   return (
     <div class="board">
       {isAlarming(summary) && <NetworkSummary {...summary} />}
@@ -53,6 +55,7 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
         <Groups />
       </div>
       <div class="stack">
+        {isAtRisk && survival}
         <Invitations network={network} />
         {overview && <Outsiders admin={admin} overview={overview} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
@@ -61,7 +64,7 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
       <div class="stack">
         {state && <Problems problems={state.problems} />}
         {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
-        {state && <Survival facts={state.survival} />}
+        {!isAtRisk && survival}
       </div>
       <div class="stack">
         {state && <Mesh state={state} />}

@@ -49,6 +49,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
           onInput={typed => setNetworkName(typed.trimStart())}
         />
       )}
+      {isFirst && !isNewcomer && parley.conversations.value.length > 0 && <Strip>{t('join.first.restore')}</Strip>}
       {isNewcomer && parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
     </Form>
   );

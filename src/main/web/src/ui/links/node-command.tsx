@@ -20,7 +20,15 @@ export function Command({ text }: { text: string }): JSX.Element {
   );
 }
 
-/** The command with which a new node joins a network. */
+/** The command with which a new node joins a network. The Debian package runs the node itself, and asks for the link. */
 export function NodeCommand({ url }: { url: string }): JSX.Element {
-  return <Command text={`parley node --join ${quoted(url)}`} />;
+  return (
+    <>
+      <Command text={`parley node --join ${quoted(url)}`} />
+      <small class="centered">{t('join.server.package')}</small>
+      <Button look="soft" onClick={() => void copyText(url)}>
+        {t('join.server.copyLink')}
+      </Button>
+    </>
+  );
 }

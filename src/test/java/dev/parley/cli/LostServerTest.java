@@ -111,6 +111,15 @@ class LostServerTest {
   }
 
   @Test
+  void the_keys_of_another_node_bring_the_root_key_but_do_not_count_as_saved() throws IOException {
+    network.addNode("home");
+    saveKeys();
+    assertThat(new Shell().run("restore", "--keys", keys, "--data", data("home")).err())
+        .contains("another node");
+    awaitDoctor("home", "! The root key was never saved.");
+  }
+
+  @Test
   void a_failed_restore_does_not_let_a_waiting_server_found_a_network() throws IOException {
     Files.writeString(backUp().resolve("network.json"), "damaged");
     Files.createDirectories(network.data("new").resolve("restoring"));

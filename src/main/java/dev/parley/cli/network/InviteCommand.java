@@ -13,7 +13,7 @@ final class InviteCommand extends Command implements Runnable {
 
   private static final String FOR_NODE =
       """
-      On the new machine, run: parley node --join LINK
+      Enter this link when the Debian package asks for it. Without the package: parley node --join LINK
       Its operator gets a copy of all records: names, groups, and who writes to whom. They can let
       people in, and take the keys of those who use the page of that node.""";
 

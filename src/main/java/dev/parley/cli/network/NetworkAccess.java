@@ -101,7 +101,7 @@ final class NetworkAccess {
           "there is no "
               + file
               + ". Only the node that founded a private network has it: name its directory with"
-              + " --data, or your own key file with --key. If you have saved the keys, `parley restore"
+              + " --data, or an admin's key file with --key; `parley key import` makes one from recovery words. If you have saved the keys, `parley restore"
               + " --keys FILE` puts it back");
     }
     try {

@@ -146,10 +146,12 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
 
   private void restoreKeys(RecoveryKeys saved) {
     boolean hasNode = NetworkFile.networkOf(data.path()) != null;
-    if (hasNode) {
-      saved.putBackRootKey(data.path());
-    } else {
+    if (!hasNode) {
       Restore.run(null, saved, data.path(), BackupProgress.NONE);
+    } else if (!saved.putBackRootKey(data.path(), data.settings().keyFile())) {
+      err().println("warning: this is another node than the one in the text, and stays so.");
+      err().println("The text cannot replace this node if it is lost: run `parley save-keys`.");
+      err().flush();
     }
     if (json.get()) {
       out()

@@ -34,9 +34,9 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
 
   private static final String ROOT = "Root key";
   private static final String NODE = "Node key";
-  private static final String NETWORK = "Network";
+  private static final String NETWORK = "Network id";
   private static final Pattern HEADING =
-      Pattern.compile("(?im)^\\h*(" + String.join("|", ROOT, NODE, NETWORK) + "):");
+      Pattern.compile("(?im)^\\h*(" + String.join("|", ROOT, NODE, NETWORK) + ")\\b");
 
   private static final int WORDS_PER_LINE = 6;
   private static final int MAX_TEXT_BYTES = 16_384;
@@ -165,23 +165,31 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
   }
 
   /** Does nothing without a root key. */
-  void writeRootKey(Path data, Instant now) throws IOException {
+  void writeRootKey(Path data) throws IOException {
     if (root != null) {
       String digits = HexFormat.of().formatHex(root.privateKey()) + "\n";
       PrivateFiles.replace(RootKeyFile.in(data), digits.getBytes(StandardCharsets.US_ASCII));
-      RecoveryNotes notes = new RecoveryNotes(data);
-      if (!notes.isRootKeySaved()) {
-        notes.rootKeySaved(now);
-      }
     }
   }
 
-  /** Puts the root key into the data directory of a node of its network, which may be running. */
-  public void putBackRootKey(Path data) {
+  /** For the data directory of the node whose keys these are. */
+  void noteAsSaved(Path data) throws IOException {
+    RecoveryNotes notes = new RecoveryNotes(data);
+    if (root != null && !notes.isRootKeySaved()) {
+      notes.rootKeySaved(Instant.now());
+    }
+  }
+
+  /**
+   * Puts the root key into the data directory of a node of its network, which may be running.
+   *
+   * @return false if that is another node than the one whose keys these are
+   */
+  public boolean putBackRootKey(Path data, Path keyFile) {
     if (!network.equals(NetworkFile.networkOf(data))) {
       throw new BackupException(
           ("%s belongs to another network than these keys. If the node there has only just founded"
-                  + " one, stop it, empty the directory, and run this again")
+                  + " one, put it aside first: see /docs/run/bad-days")
               .formatted(data));
     }
     if (root == null) {
@@ -189,7 +197,13 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
           data + " has a node already, and these keys have no root key for it");
     }
     try {
-      writeRootKey(data, Instant.now());
+      writeRootKey(data);
+      boolean isSameNode =
+          Files.exists(keyFile) && HostKeyFile.load(keyFile).peerId().equals(node.peerId());
+      if (isSameNode) {
+        noteAsSaved(data);
+      }
+      return isSameNode;
     } catch (IOException e) {
       throw new BackupException("cannot write the root key", e);
     }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -163,7 +162,8 @@ public final class Restore {
       copy(files, progress);
     }
     if (keys != null) {
-      keys.writeRootKey(files, Instant.now());
+      keys.writeRootKey(files);
+      keys.noteAsSaved(files);
     }
     Directories.syncAll(files);
   }

@@ -39,7 +39,7 @@ public record RecoveryState(Saved saved, Roster roster) {
 
   /**
    * @param peerId empty if the node has not published its identity
-   * @param name what people call it: its name, its URL or its address
+   * @param name what people call it: its name, its URL or an id
    */
   public record Node(Address address, String peerId, String name) {}
 }

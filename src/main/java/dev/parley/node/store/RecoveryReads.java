@@ -66,10 +66,10 @@ final class RecoveryReads {
       return new RecoveryState.Node(node, "", node.toString());
     }
     NodeIdentity said = NodeIdentity.decode(identity.blob());
-    String name =
-        said.name().isEmpty()
-            ? Objects.requireNonNullElse(said.url(), node.toString())
-            : said.name();
-    return new RecoveryState.Node(node, identity.signed().origin().toString(), name);
+    String peerId = identity.signed().origin().toString();
+    // The admin's page shortens a peer id in the same way.
+    String unnamed =
+        Objects.requireNonNullElse(said.url(), "…" + peerId.substring(peerId.length() - 8));
+    return new RecoveryState.Node(node, peerId, said.name().isEmpty() ? unnamed : said.name());
   }
 }

@@ -25,10 +25,10 @@ class RecoveryKeysTest {
     String typed =
         text.substring(text.indexOf("Root key:")).replaceAll("\\d+ ", "").replace("\n", "\r\n");
 
-    for (String variant : List.of(text, typed.toLowerCase(Locale.ROOT))) {
+    for (String variant : List.of(text, typed.toLowerCase(Locale.ROOT).replace(":", ""))) {
       assertThat(RecoveryKeys.parse(variant).text()).isEqualTo(text);
     }
-    assertThat(text).doesNotContain("Network:");
+    assertThat(text).doesNotContain("Network id");
     assertThat(text.lines()).allMatch(line -> line.length() < 80);
   }
 

@@ -83,7 +83,7 @@ public final class Survival {
         Topic.NODES,
         Risk.WARNING,
         "This node is empty. It waits for another node to bring the people and their messages.",
-        "Check that another node of the network runs, and that it can reach this one.",
+        "Check that another node runs and can reach this one, and that the restored keys are those of the lost server.",
         0);
   }
 
@@ -214,6 +214,14 @@ public final class Survival {
       String where = saved.hasRootKey() ? "" : " It is not on this node.";
       return SurvivalFact.ok(
           Topic.ROOT_KEY, "The root key was saved " + ago(time) + "." + where, time);
+    }
+    if (!saved.hasRootKey() && replicas.isEmpty()) {
+      return new SurvivalFact(
+          Topic.ROOT_KEY,
+          Risk.NOTE,
+          "No node has the root key. Unless you keep it elsewhere, it is lost.",
+          "Keep at least two admins: without that key, nobody can replace the last one.",
+          0);
     }
     if (!saved.hasRootKey()) {
       return SurvivalFact.ok(

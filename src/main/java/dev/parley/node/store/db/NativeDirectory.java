@@ -42,7 +42,7 @@ public final class NativeDirectory implements AutoCloseable {
     // That user could swap the library, and root would run it.
     if (ROOT.equals(System.getProperty("user.name"))
         && !ROOT.equals(Files.getOwner(parent).getName())) {
-      throw new IOException(parent + " belongs to another user");
+      throw new IOException(parent + " belongs to another user, as whom this would work");
     }
     if (DiskSpace.isBelow(parent, NEEDED_BYTES)) {
       throw new IOException(parent + " is full");
