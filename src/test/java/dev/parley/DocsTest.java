@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dev.parley.node.http.monitor.Problem;
+import dev.parley.node.http.monitor.SurvivalFact;
 import dev.parley.node.http.pages.Article;
 import dev.parley.node.http.pages.DocsLocation;
 import dev.parley.node.http.pages.Documentation;
@@ -17,6 +19,7 @@ import dev.parley.protocol.Signed;
 import dev.parley.protocol.sync.Fingerprint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages for people: their links lead somewhere, and they say what the software does. */
 @Tag("check")
@@ -47,6 +51,7 @@ class DocsTest {
   private static final Path ENCRYPTION_VECTORS = Path.of("src/test/resources/vectors/e2ee.json");
   private static final Path SYNC_VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
+  private static final Pattern HELP_LINK = Pattern.compile("docs/run/[a-z-]+(#[a-z0-9-]+)?");
   private static final Set<String> NODE_PAGES = Set.of("/api", "/openapi.json");
   private static final List<Article> PAGES = Documentation.load(DocsLocation.NODE);
   private static final long EXAMPLE_HLC = 115816896929660933L;
@@ -62,6 +67,42 @@ class DocsTest {
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void every_help_link_of_doctor_has_its_page_and_heading() throws IOException {
+    List<String> links = new ArrayList<>();
+    Stream.of(Problem.Code.values()).map(Problem.Code::help).forEach(links::add);
+    Stream.of(SurvivalFact.Topic.values()).map(SurvivalFact.Topic::help).forEach(links::add);
+
+    assertThat(brokenHelpLinks(links)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"src/main/java", "src/main/web/src", "src/main/resources/openapi.json", "conf"})
+  void every_help_link_in_the_sources_has_its_page_and_heading(String sources) throws IOException {
+    List<String> links = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of(sources))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        HELP_LINK.matcher(text).results().map(link -> "/" + link.group()).forEach(links::add);
+      }
+    }
+
+    assertThat(links).isNotEmpty();
+    assertThat(brokenHelpLinks(links)).isEmpty();
+  }
+
+  /** Those of the links, such as {@code /docs/run/data#backups}, that lead nowhere. */
+  private static List<String> brokenHelpLinks(List<String> links) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (String link : links) {
+      if (!leadsSomewhere(DOCS.resolve("index.md"), link.replaceFirst("/docs/([^#]+)", "$1.md"))) {
+        broken.add(link);
+      }
+    }
+    return broken;
   }
 
   @Test

@@ -13,7 +13,7 @@ record AccessNotice(Level level, String text) {
           new AccessNotice(
               Level.INFO,
               "this node is local: only people and nodes on this machine can use it. To let in"
-                  + " others, see /docs/run/private");
+                  + " others, see /docs/run/network#local-private-and-open");
       case PRIVATE ->
           new AccessNotice(
               Level.INFO,

@@ -11,7 +11,7 @@ import org.slf4j.event.Level;
 record ListenNotice(Level level, String text) {
 
   private static final String HOW_TO_LISTEN =
-      "set p2p.listen to [\"/ip4/0.0.0.0/tcp/4001\"]; see /docs/run/network";
+      "set p2p.listen to [\"/ip4/0.0.0.0/tcp/4001\"]; see /docs/run/network#let-others-join";
 
   private static final String RISK =
       "can copy names, groups, channels and who writes to whom, and fill the disk."
@@ -29,7 +29,7 @@ record ListenNotice(Level level, String text) {
       new ListenNotice(
           Level.INFO,
           "this node needs no open port: it connects to the other nodes of its network. One of"
-              + " them needs a domain or http.url; see /docs/run/network#a-node-at-home");
+              + " them needs a domain or http.url; see /docs/run/second-server");
 
   static ListenNotice of(NetworkOptions options, Access access, WebSocketAccess webSocket) {
     List<String> outside = new ArrayList<>();

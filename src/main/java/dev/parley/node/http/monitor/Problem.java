@@ -38,7 +38,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The store does not answer",
         "In a cluster, start the process with the role store. If it runs, or if the node is a single"
             + " process, see its log. The node resumes by itself when the store answers.",
-        "run/problems#a-node-lags-behind"),
+        "run/problems#the-node-is-slow-or-does-not-answer"),
     NOT_WRITABLE(
         Level.ERROR,
         "This node takes no messages",
@@ -50,7 +50,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "This node is not in its network",
         "Tell your users to use another node. If the removal was a mistake, an admin can add this"
             + " node again. The node resumes by itself when the roster lists it.",
-        "protocol/network#over-http"),
+        "run/second-server#remove-a-server"),
     NO_CERTIFICATE(
         Level.ERROR,
         "HTTPS has no valid certificate",
@@ -125,34 +125,34 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The peer-to-peer part does not answer",
         "It may only be busy: ask again. If it stays so, see the log. In a cluster, check that the"
             + " process with the role p2p runs.",
-        "run/problems#a-node-lags-behind"),
+        "run/problems#the-node-is-slow-or-does-not-answer"),
     NO_PEERS(
         Level.WARNING,
         "This node has lost its network",
         "Check that the other nodes run, their addresses, and the network and firewall on both"
             + " sides. The log says why a node cannot be reached.",
-        "run/network"),
+        "run/problems#nodes-do-not-find-each-other"),
     WRONG_PEER(
         Level.WARNING,
         "Somebody else answers for a bootstrap peer",
         "Ask its operator. If the key was lost, replace the address with the new one.",
-        "run/problems#a-bootstrap-node-that-has-lost-its-key"),
+        "run/network#a-bootstrap-node-that-has-lost-its-key"),
     CLOCK_DIFFERS(
         Level.WARNING,
         "The clocks of the nodes differ",
         "Run a time service on this machine, such as systemd-timesyncd or chrony.",
-        "run/network#clock"),
+        "run/problems#the-clock-is-wrong"),
     CLOCK_UNCONFIRMED(
         Level.WARNING,
         "The clock has jumped",
         "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
-        "run/network#clock"),
+        "run/problems#the-clock-is-wrong"),
     SYNC_FAILING(
         Level.WARNING,
         "Some records cannot be synced",
         "Look at the health and the log of the node that is named: its disk may be full or damaged."
             + " Records that can be read are still synced.",
-        "run/problems#sync-keeps-failing"),
+        "run/problems#a-node-lags-behind"),
     FILES_PAUSED(
         Level.WARNING,
         "Files are not fetched from other nodes",
@@ -164,44 +164,44 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "No peer holds the same records",
         "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
             + " of the two is too slow.",
-        "run/network"),
+        "run/problems#a-node-lags-behind"),
     PEERS_SILENT(
         Level.WARNING,
         "No peer answers comparisons",
         "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
-        "run/network"),
+        "run/problems#a-node-lags-behind"),
     OVERLOADED(
         Level.WARNING,
         "The node has too much to do",
         "Give it more memory, cores or a faster disk, or let clients use other nodes too.",
-        "run/capacity"),
+        "run/capacity#the-node-is-overloaded"),
     LIMITS(
         Level.WARNING,
         "Clients run into limits",
         "If they are your users, raise http.connections and http.limits. Else nothing: the limits do"
             + " their work.",
-        "run/capacity"),
+        "run/capacity#clients-run-into-limits"),
     INTERNAL_ERRORS(
         Level.WARNING,
         "Requests failed by a fault of the node",
         "This is a bug. Please report it, with the report of this page and the node's log.",
-        "run/problems"),
+        "run/problems#report-a-bug"),
     UNREACHABLE(
         Level.WARNING,
         "Nobody can dial this node",
         "Open the port in the firewall and forward it on the router. Until then the node takes"
             + " part, but others do not find it.",
-        "run/network"),
+        "run/network#behind-a-router"),
     CATCHING_UP(
         Level.NOTE,
         "The node is still fetching messages",
         "Wait. Some messages may be missing until it is done.",
-        "run/network"),
+        "run/problems#a-node-lags-behind"),
     FORGED_RECORDS(
         Level.NOTE,
         "A peer sends forged records",
         "Nothing: they are refused, and a peer that continues is banned.",
-        "run/network"),
+        "run/network#block-a-node-or-a-user"),
     OPEN_TO_STRANGERS(
         Level.NOTE,
         "Any node may join",

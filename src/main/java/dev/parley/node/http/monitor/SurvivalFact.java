@@ -13,8 +13,8 @@ public record SurvivalFact(Topic topic, Risk risk, String text, String step, lon
 
   /** What a fact is about. */
   public enum Topic {
-    ADMINS("run/bad-days#an-admin-has-lost-their-phone"),
-    NODES("run/private#add-a-node"),
+    ADMINS("run/private#make-somebody-an-admin"),
+    NODES("run/second-server"),
     BACKUP("run/data#backups"),
     COPY("run/data#a-copy-elsewhere"),
     ROOT_KEY("run/bad-days#before-anything-happens"),
