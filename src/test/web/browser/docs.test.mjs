@@ -90,7 +90,7 @@ test('the search says when it finds nothing, and takes markup as text', async ()
 
 test('examples name the node that the page comes from', async () => {
   await visit('/build/client', {}, async page => {
-    assert.ok((await page.locator('main').textContent()).includes(`URL=${new URL(docs).origin}`));
+    assert.ok((await page.locator('main').textContent()).includes(`url = '${new URL(docs).origin}'`));
   });
 });
 

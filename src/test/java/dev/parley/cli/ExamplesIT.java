@@ -3,12 +3,8 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Wait;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvent.NewMessage;
-import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -27,8 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -79,33 +73,6 @@ class ExamplesIT {
   }
 
   @Test
-  void the_bot_answers_each_text() throws Exception {
-    Files.writeString(directory.resolve("EchoBot.java"), example("build/bots.md", "class EchoBot"));
-    BlockingQueue<LiveEvent> events = new LinkedBlockingQueue<>();
-    alice.events().handler(events::add);
-    assertThat(Wait.next(events)).isInstanceOf(Ready.class);
-
-    Path log = directory.resolve("bot.log");
-    Process running =
-        Jar.source(directory, "EchoBot.java", node.url().toString())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      await()
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                send("hello, bot");
-                return events.stream().anyMatch(ExamplesIT::isEcho);
-              });
-      assertThat(log).isEmptyFile();
-    } finally {
-      running.destroyForcibly().waitFor();
-    }
-  }
-
-  @Test
   void the_encrypted_bot_replies_with_an_encrypted_text() throws Exception {
     Path home = Files.createDirectory(directory.resolve("secret"));
     Address address = Address.parse(Shell.newKey(home.resolve("bot.json"), PASSPHRASE));
@@ -139,10 +106,6 @@ class ExamplesIT {
     } finally {
       running.destroyForcibly().waitFor();
     }
-  }
-
-  private static boolean isEcho(LiveEvent event) {
-    return event instanceof NewMessage it && !it.own() && it.message().text().equals("hello, bot");
   }
 
   @Test

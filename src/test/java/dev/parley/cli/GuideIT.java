@@ -26,12 +26,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client that the documentation builds works in each language, exactly as it is printed. */
+/** The client that the documentation builds works as it is printed, and so do its example files. */
 @Tag("slow")
 @Order(2)
 class GuideIT {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/build/client.md");
+  private static final Path EXAMPLES = Path.of("src/test/guide");
   private static final Pattern BLOCK =
       Pattern.compile("^```([a-z ]+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
   private static final Path PYTHON = Path.of("target", "python").toAbsolutePath();
@@ -57,13 +58,17 @@ class GuideIT {
   @Test
   void the_guide_works_in_javascript() throws Exception {
     Path programs = NodePrograms.install("api", "clients of the API").resolve("api");
-    Path program = write("js", programs.toAbsolutePath().resolve("guide.mjs"));
+    Path program =
+        write(
+            blocks(PAGE, "js") + example("more.mjs"),
+            programs.toAbsolutePath().resolve("guide.mjs"));
     assertThat(run("node", program.toString())).contains("known", SEALED);
   }
 
   @Test
   void the_guide_works_in_python() throws Exception {
-    Path program = write("python", directory.resolve("client.py"));
+    Path program =
+        write(blocks(PAGE, "python") + example("more.py"), directory.resolve("client.py"));
     assertThat(run(python(), program.toString())).contains("known", SEALED);
   }
 
@@ -71,13 +76,13 @@ class GuideIT {
   void the_guide_works_in_a_shell() throws Exception {
     Programs.assumeInstalled("curl", "openssl");
     python();
-    Path program = write("sh", directory.resolve("client.sh"));
+    Path program = write(example("client.sh"), directory.resolve("client.sh"));
     assertThat(run("bash", "-e", program.toString())).contains("known");
   }
 
   @Test
   void the_guide_works_in_java() throws Exception {
-    assertThat(jshell("java", Jar.FILE.toAbsolutePath().toString())).contains(SEALED);
+    assertThat(jshell("library.jsh", Jar.FILE.toAbsolutePath().toString())).contains(SEALED);
   }
 
   @Test
@@ -86,7 +91,7 @@ class GuideIT {
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*(bcprov|jackson-(core|databind|annotations))-[^/]*"))
             .collect(Collectors.joining(File.pathSeparator));
-    assertThat(jshell("java bare", libraries)).contains("known", SEALED);
+    assertThat(jshell("client.jsh", libraries)).contains("known", SEALED);
   }
 
   @Test
@@ -110,9 +115,8 @@ class GuideIT {
     }
   }
 
-  private static String jshell(String language, String classPath) throws Exception {
-    Path program = write(language, directory.resolve(language + ".jsh"));
-    Files.writeString(program, Files.readString(program) + "/exit\n");
+  private static String jshell(String name, String classPath) throws Exception {
+    Path program = write(example(name) + "/exit\n", directory.resolve(name));
     List<String> command = new ArrayList<>(List.of(JSHELL.toString(), "-s"));
     command.addAll(List.of(LIGHT.split(" ")));
     command.addAll(List.of("--class-path", classPath));
@@ -120,12 +124,16 @@ class GuideIT {
     return run(command.toArray(String[]::new));
   }
 
-  /** One behind the other, the blocks of a language are a program. */
-  private static Path write(String language, Path file) throws IOException {
-    String program = blocks(PAGE, language);
+  private static String example(String name) throws IOException {
+    return Files.readString(EXAMPLES.resolve(name));
+  }
+
+  private static Path write(String program, Path file) throws IOException {
+
     return Files.writeString(file, program.replace("http://127.0.0.1:3000", node.url().toString()));
   }
 
+  /** One behind the other, the blocks of a language are a program. */
   private static String blocks(Path page, String language) throws IOException {
     return BLOCK
         .matcher(Files.readString(page))
@@ -146,7 +154,7 @@ class GuideIT {
     assertThat(told)
         .containsSubsequence(
             List.of("hello, Bob", "1", "third", "second", "accepted", "eady", "are you there?"))
-        .containsSubsequence(List.of("are you there?", "admin", "Alice"));
+        .containsSubsequence(List.of("hello, Bob", "admin", "Alice", "third"));
     assertThat(told.contains("Carol joined Crew")).as(told).isEqualTo(!command[0].equals("bash"));
     return told;
   }
