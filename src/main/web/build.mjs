@@ -67,6 +67,8 @@ export function checkTypes(directory) {
   if (spawnSync(process.execPath, [compiler, '-p', directory], { stdio: 'inherit' }).status !== 0) process.exit(1);
 }
 
+const LICENCE_FILES = ['LICENSE', 'LICENSE.md', 'LICENSE.txt', 'license'];
+
 /** The licences of the packages that the client contains parts of. */
 function licences(inputs) {
   const packages = new Set(
@@ -80,7 +82,7 @@ function licences(inputs) {
       const { version, license } = JSON.parse(read('package.json'));
       // Some packages leave the text of their licence out, and the MPL asks for a notice that leads to the source code.
       const kept = join(home, 'licences', `${name}.txt`);
-      const text = existsSync(kept) ? readFileSync(kept, 'utf8') : read(['LICENSE', 'LICENSE.md'].find(has));
+      const text = existsSync(kept) ? readFileSync(kept, 'utf8') : read(LICENCE_FILES.find(has));
       return `${name} ${version} (${license})\n\n${text.trim()}\n`;
     })
     .join('\n\n');
@@ -136,6 +138,14 @@ async function build(directory) {
     entryNames: '[name]-[hash]',
     outdir: directory,
   });
+  // The page does not load this script: `SearchIndex` serves it with the documentation.
+  const { metafile: docsSearch } = await bundle({
+    ...options,
+    entryPoints: ['src/docs-search.ts'],
+    format: 'iife',
+    globalName: 'DocsSearch',
+    outdir: directory,
+  });
   const [boxWorkerName, converterName] = [boxWorker, converter].map(({ outputs }) =>
     basename(Object.keys(outputs).find(path => !isMap(path))),
   );
@@ -160,7 +170,8 @@ async function build(directory) {
       imports: output.imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path)),
     }));
   const built = source => outputs.find(output => output.source === source);
-  writeFileSync(join(directory, 'licences.txt'), licences({ ...metafile.inputs, ...converter.inputs }));
+  const inputs = { ...metafile.inputs, ...converter.inputs, ...docsSearch.inputs };
+  writeFileSync(join(directory, 'licences.txt'), licences(inputs));
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
   const icons = drawIcons();
   for (const [name, bytes] of Object.entries(icons)) writeFileSync(join(directory, name), bytes);

@@ -7,6 +7,7 @@
   /** The address of the node, which may have a path. This script is at its top. */
   const NODE_URL = new URL('.', own.src).href.slice(0, -1);
   const MAX_RESULTS = 30;
+  const MAX_MARKED = 20;
   const URL_PLACEHOLDER = 'http://127.0.0.1:3000';
   const ID_PLACEHOLDER = '16Uiu2HAm…';
   const PEER_PLACEHOLDER = `/dns4/node.example.org/tcp/4001/p2p/${ID_PLACEHOLDER}`;
@@ -17,60 +18,33 @@
     return made;
   };
 
-  // Search. The index is loaded when the search is opened for the first time.
+  // Search. Its index and its ranking (docs-search.ts) are loaded when it is opened for the first time.
 
   /** Letters and digits of any script; what stands between them separates words. */
-  const wordsOf = text =>
-    text
-      .toLowerCase()
-      .match(/[\p{L}\p{N}_]+/gu)
-      ?.slice(0, 8) ?? [];
-  const escaped = word => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-  const startOf = words => new RegExp(`(?<![\\p{L}\\p{N}])(?:${words.map(escaped).join('|')})`, 'giu');
+  const wordsOf = text => text.match(/[\p{L}\p{N}_]+/gu)?.slice(0, MAX_MARKED) ?? [];
+  const anyOf = words => new RegExp(`(?<![\\p{L}\\p{N}])(?:${words.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
 
-  let sections = null;
+  let search = null;
+  let unavailable = 'Loading …';
 
   globalThis.parleySearch = pages => {
-    sections = pages.flatMap(([address, chapter, parts]) =>
-      parts.map(([anchor, title, text], i) => ({
-        address: i ? `${address}#${anchor}` : address,
-        chapter,
-        page: parts[0][1],
-        title,
-        text,
-        isPage: !i,
-        lower: text.toLowerCase(),
-      })),
-    );
+    search = globalThis.DocsSearch?.index(pages);
+    unavailable = 'There is no search, because this program was built without its web client.';
     find();
   };
 
-  /** A word counts most in a title, and more at the start of another word than inside of it. */
-  function scoreOf(section, words) {
-    let score = 0;
-    for (const word of words) {
-      const start = startOf([word]);
-      if (start.test(section.title)) score += section.isPage ? 60 : 40;
-      else if (start.test(section.page)) score += 10;
-      const found = section.text.match(start)?.length ?? 0;
-      if (found) score += 10 + Math.min(found, 10);
-      else if (section.lower.includes(word)) score += 3;
-      else if (!start.test(section.title) && !start.test(section.page)) return 0;
-    }
-    return score;
-  }
-
   function excerpt(text, words) {
-    const at = Math.max(0, text.search(startOf(words)));
+    const at = Math.max(0, text.search(anyOf(words)));
     const from = at < 60 ? 0 : text.indexOf(' ', at - 60) + 1;
     return (from ? '… ' : '') + text.slice(from, from + 180) + (from + 180 < text.length ? ' …' : '');
   }
 
   /** Splits a text at the words, which become marked elements. */
   function marked(text, words, tag) {
+    if (!words.length) return [text];
     const parts = [];
     let end = 0;
-    for (const match of text.matchAll(startOf(words))) {
+    for (const match of text.matchAll(anyOf(words))) {
       parts.push(text.slice(end, match.index), element(tag, { textContent: match[0] }));
       end = match.index + match[0].length;
     }
@@ -86,30 +60,25 @@
   searchDialog.setAttribute('aria-label', 'Search');
 
   function find() {
-    const words = wordsOf(field.value);
-    if (!sections || !words.length) {
+    const query = field.value.trim();
+    if (!search || !query) {
       results.replaceChildren();
-      status.textContent = words.length ? 'Loading …' : '';
+      status.textContent = query ? unavailable : '';
       return;
     }
-    const found = sections
-      .map(section => ({ section, score: scoreOf(section, words) }))
-      .filter(({ score }) => score)
-      .sort((a, b) => b.score - a.score)
-      .slice(0, MAX_RESULTS);
+    const found = search(query, MAX_RESULTS);
     status.textContent =
       found.length === 0
-        ? `Nothing found for “${field.value.trim()}”.`
+        ? `Nothing found for “${query}”.`
         : found.length === MAX_RESULTS
           ? `The best ${MAX_RESULTS} results`
           : found.length === 1
             ? '1 result'
             : `${found.length} results`;
     results.replaceChildren(
-      ...found.map(({ section }) => {
+      ...found.map(({ words, ...section }) => {
         const address = new URL(section.address, own.src);
         address.searchParams.set('found', words.join(' '));
-        const where = section.isPage ? section.chapter : section.page;
         return element(
           'li',
           {},
@@ -117,7 +86,7 @@
             'a',
             { href: address.href },
             ...marked(section.title, words, 'b'),
-            where ? ` · ${where}` : '',
+            section.parent ? ` · ${section.parent}` : '',
             element('span', {}, ...marked(excerpt(section.text, words), words, 'b')),
           ),
         );
@@ -126,7 +95,7 @@
   }
 
   function openSearch() {
-    if (!sections && !document.querySelector('script[data-search]')) {
+    if (!document.querySelector('script[data-search]')) {
       const index = element('script', { src: new URL(own.dataset.index, location.href).href });
       index.dataset.search = '';
       index.onerror = () => {
@@ -160,7 +129,7 @@
     if (!words.length) return;
     const texts = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
     const found = [];
-    while (texts.nextNode()) if (startOf(words).test(texts.currentNode.data)) found.push(texts.currentNode);
+    while (texts.nextNode()) if (anyOf(words).test(texts.currentNode.data)) found.push(texts.currentNode);
     for (const text of found) text.replaceWith(...marked(text.data, words, 'mark'));
   }
 

@@ -82,8 +82,10 @@ test('navigation and search work with the keyboard', async () => {
 test('the search says when it finds nothing, and takes markup as text', async () => {
   await visit('?found=%3Cimg+src%3Dx%3E+node', {}, async page => {
     await page.keyboard.press('s');
-    await page.getByRole('searchbox').fill('<img src=x onerror=alert(1)> zebra');
-    await page.getByText('Nothing found for').waitFor();
+    await page.getByRole('searchbox').fill('<qqzzq>');
+    await page.getByText('Nothing found for “<qqzzq>”').waitFor();
+    await page.getByRole('searchbox').fill('<img src=x onerror=alert(1)> backup');
+    await page.locator('dialog li').first().waitFor();
     assert.equal(await page.locator('img[src=x]').count(), 0);
   });
 });

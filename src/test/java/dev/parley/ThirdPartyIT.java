@@ -64,7 +64,7 @@ class ThirdPartyIT {
   @Test
   void the_web_client_comes_with_the_licences_of_its_packages() throws IOException {
     assertThat(text("dev/parley/web/client/licences.txt"))
-        .contains("preact ", "@noble/curves ", "Permission is hereby granted")
+        .contains("preact ", "@noble/curves ", "minisearch ", "Permission is hereby granted")
         .contains("mediabunny ", "https://mozilla.org/MPL/2.0/", "github.com/Vanilagy/mediabunny")
         .doesNotContain("GNU");
   }

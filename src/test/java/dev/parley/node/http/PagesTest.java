@@ -173,7 +173,7 @@ class PagesTest {
   void the_search_index_has_all_pages_and_stays_small() {
     String index = get("/docs-search.js").body();
 
-    assertThat(index).hasSizeLessThan(1_000_000).startsWith("parleySearch([");
+    assertThat(index).hasSizeLessThan(1_000_000).contains("parleySearch([");
     assertThat(Documentation.load(DocsLocation.NODE))
         .allMatch(article -> index.contains("\"" + article.title() + "\""));
   }

@@ -6,12 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The search index: the text of all pages. It is a script and not JSON, because pages opened from
- * the disk cannot use fetch. Addresses are relative to the script.
+ * The search: its code, and the text of all pages. It is a script and not JSON, because pages
+ * opened from the disk cannot use fetch. Addresses are relative to the script.
  */
 final class SearchIndex {
 
   static final String FILE = "docs-search.js";
+
+  /** Built from {@code docs-search.ts}. A jar without the web client lacks it. */
+  private static final String CODE = "/web/client/" + FILE;
 
   private SearchIndex() {}
 
@@ -25,6 +28,8 @@ final class SearchIndex {
       String address = target.page(Documentation.INDEX, article.name());
       pages.add(new JsonArray(List.of(address, article.chapter(), sections)));
     }
-    return ("parleySearch(" + pages.encode() + ");\n").getBytes(StandardCharsets.UTF_8);
+    String code =
+        Resources.find(CODE).map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+    return (code + "parleySearch(" + pages.encode() + ");\n").getBytes(StandardCharsets.UTF_8);
   }
 }

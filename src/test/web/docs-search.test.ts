@@ -1,0 +1,52 @@
+/** The search of the documentation answers ordinary questions. This runs the script that a node serves. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { runInNewContext } from 'node:vm';
+import type { index } from '../../main/web/src/docs-search';
+import { Node } from './nodes.mjs';
+
+/** What somebody types, and the section that answers it. */
+const QUESTIONS: Record<string, string> = {
+  'move to new server': 'run/data#move-to-a-new-server',
+  'reverse proxy': 'run/tls#behind-a-reverse-proxy',
+  'disk full': 'run/bad-days#the-disk-is-full',
+  'change domain': 'run/bad-days#the-domain-changes',
+  'which ports': 'run/install#which-ports-to-open',
+  'delete user': 'run/private#remove-a-person-delete-a-user',
+  'max file size': 'run/private#max-file-size',
+  'admin lost phone': 'run/bad-days#an-admin-has-lost-their-phone',
+  'keep messages forever': 'run/private#keep-messages-forever-or-for-a-shorter-time',
+  'server died': 'run/bad-days#the-server-is-gone',
+};
+
+const node = await new Node('local').start();
+const script = await (await fetch(`${node.url}docs-search.js`)).text();
+const search: ReturnType<typeof index> = runInNewContext(
+  `let search; const parleySearch = pages => { search = DocsSearch.index(pages); };\n${script}\nsearch`,
+);
+
+const firstThree = (query: string): string[] =>
+  Array.from(search(query, 3), ({ address }) => address.replace('./docs/', ''));
+
+function assertFinds(query: string, answer: string): void {
+  const found = firstThree(query);
+  assert.ok(found.includes(answer), `"${query}" finds ${found.join(', ')} instead of ${answer}`);
+}
+
+for (const [question, answer] of Object.entries(QUESTIONS))
+  test(`the answer to "${question}" is among the first three results`, () => assertFinds(question, answer));
+
+test('a word may be mistyped, in another form, or on no page', () => {
+  for (const query of ['dissk full', 'disks are full', 'help my disk is full qqzzq'])
+    assertFinds(query, 'run/bad-days#the-disk-is-full');
+});
+
+test('a word may be unfinished', () => assertFinds('reverse pro', 'run/tls#behind-a-reverse-proxy'));
+
+test('the protocol is found by its own words', () => {
+  assert.match(firstThree('fingerprints and trees')[0]!, /^protocol\//);
+});
+
+test('a query of only stop words or signs finds nothing', () => {
+  assert.deepEqual([...firstThree('how is the'), ...firstThree('(*')], []);
+});
