@@ -149,7 +149,7 @@ class DocsTest {
 
   @Test
   void every_command_is_described() {
-    assertThat(text("reference/options")).contains("parley node ", "parley chat send ", "--help");
+    assertThat(text("reference/commands")).contains("parley node ", "parley chat send ", "--help");
   }
 
   @Test
@@ -171,6 +171,11 @@ class DocsTest {
   @Test
   void the_limits_of_the_protocol_are_those_of_the_code() {
     assertThat(text("protocol/records")).contains("text (UTF-8) 65 536 bytes", "clock 30 s");
+  }
+
+  @Test
+  void the_limits_that_people_meet_are_those_of_the_code() {
+    assertThat(text("reference/limits")).contains("encrypted group 1 000", "2 GiB", "256 bytes");
   }
 
   /** A page as people read it. */
@@ -320,7 +325,16 @@ class DocsTest {
     if (!Files.exists(target)) {
       return false;
     }
-    return parts.length == 1 || html(target).contains("id=\"" + parts[1] + "\"");
+    return parts.length == 1
+        || html(target).contains("id=\"" + parts[1] + "\"")
+        || hasGeneratedSection(target, parts[1]);
+  }
+
+  private static boolean hasGeneratedSection(Path file, String anchor) {
+    return PAGES.stream()
+        .filter(page -> DOCS.resolve(page.name() + ".md").equals(file.normalize()))
+        .flatMap(page -> page.sections().stream())
+        .anyMatch(section -> section.anchor().equals(anchor));
   }
 
   private static List<String> links(Path page) throws IOException {

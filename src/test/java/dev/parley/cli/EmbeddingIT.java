@@ -160,7 +160,7 @@ class EmbeddingIT {
   @Test
   void the_application_serves_its_own_page_and_those_of_the_node() throws IOException {
     assertThat(page("/")).isEqualTo("The chat is at /chat/");
-    assertThat(page("docs/reference/options")).contains("without the libraries of the command");
+    assertThat(page("docs/reference/commands")).contains("without the libraries of the command");
     assertThat(page("api/scalar.js")).isNotEmpty();
   }
 

@@ -31,7 +31,9 @@ final class DemosKeysCommand extends Command {
     private final DemosSeed seed = new DemosSeed(this);
 
     Create() {
-      super("Create a seed file, and show your address on L2PS servers.");
+      super(
+          "Create a seed file, and show your address on L2PS servers.",
+          "Keep a copy of the file: your keys are lost with it.");
     }
 
     @Override

@@ -34,7 +34,8 @@ final class PurgeCommand extends Command implements Runnable {
           "WHO",
           String.class,
           "All that somebody has written until now, and their groups that nobody else uses.",
-          "A name or an address; repeatable.");
+          "A name or an address; repeatable.",
+          "After a flood, remove the person, purge, and purge again a minute later.");
   private final Argument<Boolean> strangers =
       flag("--strangers", "All that was written by keys that were never in the network.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");

@@ -60,7 +60,11 @@ public final class NodeCommand extends Command implements Callable<Integer> {
               + " default if other machines can reach the node.");
   private final Argument<String> join =
       option(
-          "--join", "LINK", String.class, "Join a private network by a link that is for a node.");
+          "--join",
+          "LINK",
+          String.class,
+          "Join a private network by a link that is for a node.",
+          "Other users of the machine can see a command line, so prefer PARLEY_JOIN.");
   private final Argument<Boolean> isOpen =
       flag("--open", "Let everybody who reaches the node use it, people and nodes.");
   private final Argument<String> networkName =

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 public final class Subscriptions {
 
   static final int PER_USER = 5;
-  static final int MAX = 10_000;
+  public static final int MAX = 10_000;
 
   /** New subscriptions per IP address and day. The user limit is not enough: new users are free. */
   static final int PER_IP = 100;

@@ -29,7 +29,7 @@ public final class FormerUrls {
 
   private static final Logger LOG = LoggerFactory.getLogger(FormerUrls.class);
 
-  static final int MAX_URLS = 3;
+  public static final int MAX_URLS = 3;
 
   private static final String FILE = "public-urls";
   private static final int MAX_FILE_BYTES = 16_384;

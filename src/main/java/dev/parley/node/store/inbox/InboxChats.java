@@ -19,7 +19,7 @@ public final class InboxChats {
   public static final int MAX_GROUPS = 10_000;
 
   /** The most dialogs or requests to read, since strangers can create any number of them. */
-  static final int MAX_DIALOGS = 1_000;
+  public static final int MAX_DIALOGS = 1_000;
 
   private interface Row {
     void read(Hash chat, byte[] value);

@@ -37,7 +37,7 @@ public final class RosterRows {
   private static final int MAX_NODES_OF_AUTHOR = 256;
 
   /** Only a flood of links for nodes reaches this. */
-  private static final int MAX_NODES = 2_048;
+  public static final int MAX_NODES = 2_048;
 
   /** About 4 500 usual purges. */
   private static final int MAX_PURGE_BYTES = 3_000_000;
