@@ -17,6 +17,16 @@ const QUESTIONS: Record<string, string> = {
   'admin lost phone': 'run/bad-days#an-admin-has-lost-their-phone',
   'keep messages forever': 'run/private#keep-messages-forever-or-for-a-shorter-time',
   'server died': 'run/bad-days#the-server-is-gone',
+  'not getting notifications iphone': 'start/client#notifications',
+  'lost my phone messages gone': 'start/account#if-you-lose-a-device',
+  'cant see older messages': 'start/client#why-cant-i-see-older-messages',
+  'invite link not working': 'start/client#the-invite-link-does-not-work',
+  'can admin read my dms': 'start/client#who-can-read-my-messages',
+  'is there an app': 'start/client#install-it-as-an-app',
+  'nginx websocket 502': 'run/tls#with-nginx',
+  'kick someone who left club': 'run/private#remove-a-person-delete-a-user',
+  'https cert expired': 'run/problems#the-node-gets-no-certificate',
+  'send message with curl': 'build/gateway#send-a-message-with-curl-or-by-a-webhook',
 };
 
 const node = await new Node('local').start();

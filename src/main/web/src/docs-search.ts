@@ -56,6 +56,7 @@ const SYNONYMS = [
   'invite invitation',
   'keep kept',
   'ever forever',
+  'cannot cant',
 ];
 
 const FIRST_SYNONYM = new Map(
