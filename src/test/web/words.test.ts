@@ -44,6 +44,9 @@ const AVOIDED: Record<keyof typeof TEXTS, readonly (readonly [word: RegExp, inst
   ],
 };
 
+/** These speak of a server's address on the web, which everybody knows, and not of an account's. */
+const WEB_ADDRESS = /^(newAddress\b|move\.hint$)/;
+
 const formsOf = (text: Texts[string]): string[] => (typeof text === 'string' ? [text] : [text.one, text.other]);
 
 for (const language of ['en', 'de'] as const) {
@@ -51,7 +54,8 @@ for (const language of ['en', 'de'] as const) {
     const found = Object.entries(TEXTS[language])
       .filter(([key]) => !key.startsWith('advanced.'))
       .flatMap(([key, text]) => {
-        const words = formsOf(text).join(' ').replace(PLACEHOLDER, '').replaceAll(SOFT_HYPHEN, '');
+        const all = formsOf(text).join(' ').replace(PLACEHOLDER, '').replaceAll(SOFT_HYPHEN, '');
+        const words = WEB_ADDRESS.test(key) ? all.replace(/address|adresse/gi, '') : all;
         return AVOIDED[language]
           .filter(([word]) => word.test(words))
           .map(([word, instead]) => `${key} says "${word.exec(words)![0]}"; say ${instead}`);
