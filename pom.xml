@@ -6,7 +6,7 @@
 
   <groupId>dev.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>0.1.0</version>
+  <version>1.0.0-rc.1</version>
   <packaging>jar</packaging>
   <name>Parley</name>
   <description>A peer-to-peer messenger node for the JVM</description>

@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 publishes the files of .ci/release, an image and, if the variable APT_URL is set, an apt
+# A tag such as v1.0.0 publishes the files of .ci/release, an image and, if the variable APT_URL is set, an apt
 # repository. The jobs that may write run no code from the repository or its dependencies.
 name: Release
 

@@ -15,7 +15,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>0.1.0</version></dependency>
+    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.1</version></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>5.2.3</version></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.17.2</version></dependency>
