@@ -16,9 +16,8 @@ export async function startProxy(
   const pass = async (incoming: IncomingMessage, answer: ServerResponse): Promise<void> => {
     if (await answers(incoming, answer)) return;
     const { hostname, port } = new URL(nodes[turn++ % nodes.length]!);
-    // Without a pool: the node may have closed a connection that is being reused, and the client would look offline.
     const outgoing = request(
-      { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers, agent: false },
+      { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers },
       response => {
         answer.writeHead(response.statusCode!, response.headers);
         response.on('error', () => answer.destroy()).pipe(answer);

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOutboundInvoker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import java.util.function.LongConsumer;
 
 /** A long-lived streamed response, with backpressure. */
@@ -54,6 +55,8 @@ final class StreamedResponse {
     // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
     Http2Limits.clearHeaders(exchange.request());
     if (exchange.ownsConnection()) {
+      // Otherwise a proxy would reuse the connection while it is being closed.
+      exchange.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
       socket = ConnectionSettings.onlyWrite(exchange.request().connection());
       chunked = exchange.response().isChunked();
     }

@@ -97,6 +97,7 @@ class EventsApiTest {
           .containsIgnoringCase("content-type: text/event-stream\n")
           .containsIgnoringCase("cache-control: no-store\n")
           .containsIgnoringCase("x-accel-buffering: no\n")
+          .containsIgnoringCase("connection: close\n")
           .containsIgnoringCase("x-request-id: ");
       assertThat(stream.nextBlock().text()).isEqualTo("retry: 1000\n");
       assertThat(stream.nextBlock()).returns("node", Block::kind).returns(null, Block::id);
