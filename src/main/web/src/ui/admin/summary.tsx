@@ -77,5 +77,5 @@ function verdictOf({ overview, problem, view: { state, silentSince } }: Props): 
   if (count > 0) {
     return ['warn', t('summary.offline', { count }), t('summary.catchUp', { count, name: nameOfNode(offline[0]!) })];
   }
-  return [tone, title, overview.nodes.length === 1 ? t('summary.oneNode') : syncSummary(state)];
+  return [tone, title, syncSummary(state)];
 }

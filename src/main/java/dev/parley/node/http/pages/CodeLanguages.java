@@ -17,14 +17,7 @@ import org.commonmark.node.Node;
  */
 final class CodeLanguages {
 
-  private static final Map<String, String> TITLES =
-      Map.of(
-          "sh", "Shell",
-          "js", "JavaScript",
-          "python", "Python",
-          "go", "Go",
-          "java", "Java",
-          "java-bare", "Java without our client");
+  private static final Map<String, String> TITLES = Map.of("js", "JavaScript", "python", "Python");
 
   private final List<List<FencedCodeBlock>> examples = new ArrayList<>();
   private final Set<String> keys = new LinkedHashSet<>();
@@ -52,23 +45,20 @@ final class CodeLanguages {
     }
   }
 
-  /**
-   * Picks a block for each language: the exact one, else its base language, else the first block.
-   */
+  /** Picks a block for each language: its own, else the first one. */
   private void choose(List<FencedCodeBlock> example) {
     for (String key : keys) {
       FencedCodeBlock shown =
           example.stream()
               .filter(block -> key(block).equals(key))
               .findFirst()
-              .or(() -> example.stream().filter(block -> key.startsWith(key(block))).findFirst())
               .orElse(example.get(0));
       choices.merge(shown, key, (some, more) -> some + ' ' + more);
     }
   }
 
   private static String key(FencedCodeBlock block) {
-    return block.getInfo() == null ? "" : block.getInfo().strip().replace(' ', '-');
+    return block.getInfo() == null ? "" : block.getInfo().strip();
   }
 
   private final class Examples extends AbstractVisitor {
