@@ -16,8 +16,11 @@ public final class HexSecretFile {
 
   /** Creates a file; throws FileAlreadyExistsException if it exists. */
   public static void create(Path file, byte[] secret) throws IOException {
-    String digits = HexFormat.of().formatHex(secret) + "\n";
-    SecretFile.create(file, digits.getBytes(StandardCharsets.US_ASCII));
+    SecretFile.create(file, encode(secret));
+  }
+
+  public static byte[] encode(byte[] secret) {
+    return (HexFormat.of().formatHex(secret) + "\n").getBytes(StandardCharsets.US_ASCII);
   }
 
   /** The bytes of a key file in any form. */

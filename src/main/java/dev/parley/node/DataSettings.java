@@ -19,6 +19,9 @@ import java.util.function.Supplier;
  */
 public final class DataSettings {
 
+  /** The name of the node's key in a data directory. */
+  public static final String KEY_FILE = "node.key";
+
   private static final String DATA = NodeConfig.variable("data");
   private static final long MIB = 1 << 20;
 
@@ -45,7 +48,7 @@ public final class DataSettings {
     } else {
       data = configured == null ? Path.of("data") : configured;
     }
-    keyFile = valid(() -> NodeConfig.keyFile(settings, data), data.resolve("node.key"));
+    keyFile = valid(() -> NodeConfig.keyFile(settings, data), data.resolve(KEY_FILE));
     backup = valid(() -> BackupOptions.read(settings), BackupOptions.NONE);
     store = valid(() -> NodeConfig.store(settings, data), StoreOptions.at(data));
   }

@@ -260,7 +260,7 @@ public record NodeConfig(
 
   static Path keyFile(Settings settings, Path data) {
     boolean own = settings.text("node.key_file", "").isEmpty();
-    return own ? data.resolve("node.key") : settings.path("node.key_file", null);
+    return own ? data.resolve(DataSettings.KEY_FILE) : settings.path("node.key_file", null);
   }
 
   private static List<String> roleNames(Settings settings, List<ExtensionProvider> providers) {
@@ -358,7 +358,6 @@ public record NodeConfig(
             settings.integer(
                 "http.limits.ip_connections", defaults.connectionsPerIp(), 1, 1_000_000))
         .withInFlight(settings.integer("http.max_in_flight", defaults.inFlight(), 1, 1_000_000))
-        .withBodyBytes(settings.size("http.body_limit", defaults.bodyBytes(), (int) (16 * MIB)))
         .withTimes(
             settings.duration("http.idle_timeout", defaults.idle(), Duration.ofHours(1)),
             settings.duration("http.request_timeout", defaults.request(), Duration.ofHours(1)));

@@ -65,7 +65,7 @@ public record ParleyOptions(
   public static ParleyOptions at(Path data) {
     return new ParleyOptions(
         data,
-        data.resolve("node.key"),
+        data.resolve(DataSettings.KEY_FILE),
         NodeRole.DEFAULT,
         HttpOptions.defaults(),
         StoreOptions.at(database(data)),

@@ -129,7 +129,6 @@ class NodeConfigTest {
             instances = 3
             max_in_flight = 4
             connections = 50
-            body_limit = "5KiB"
             idle_timeout = "6s"
             request_timeout = "7m"
             cors_origins = ["https://a.example", "https://b.example"]
@@ -208,7 +207,6 @@ class NodeConfigTest {
     assertThat(options.http().limits().connectionsPerIp()).isEqualTo(51);
     assertThat(options.http().streams().perUser()).isEqualTo(52);
     assertThat(options.http().streams().perIp()).isEqualTo(53);
-    assertThat(options.http().limits().bodyBytes()).isEqualTo(5 * 1024);
     assertThat(options.http().limits().idle()).isEqualTo(Duration.ofSeconds(6));
     assertThat(options.http().limits().request()).isEqualTo(Duration.ofMinutes(7));
     assertThat(options.http().otherNodes())
@@ -271,10 +269,6 @@ class NodeConfigTest {
         "HTTP_INSTANCES|-1",
         "HTTP_MAX_IN_FLIGHT|0",
         "HTTP_CONNECTIONS|-1",
-        "HTTP_BODY_LIMIT|0B",
-        "HTTP_BODY_LIMIT|1GiB",
-        "HTTP_BODY_LIMIT|999999999999MiB",
-        "HTTP_BODY_LIMIT|1024",
         "HTTP_IDLE_TIMEOUT|0s",
         "HTTP_IDLE_TIMEOUT|2h",
         "HTTP_IDLE_TIMEOUT|30",

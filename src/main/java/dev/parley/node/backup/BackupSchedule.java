@@ -6,6 +6,7 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -37,6 +38,8 @@ public final class BackupSchedule {
    */
   private static final int PAUSE_FACTOR = 10;
 
+  private record RegularBackup(Path folder, Instant time) {}
+
   private final BackupOptions options;
   private final BackupJob job;
   private final Warnings warnings;
@@ -52,9 +55,8 @@ public final class BackupSchedule {
   private final AtomicBoolean isRosterChanged = new AtomicBoolean();
 
   /** The newest regular backup. It is remembered, so that the disk may sleep between two. */
-  private Backup newest;
+  private RegularBackup newest;
 
-  private Instant newestTime;
   private Instant failed;
   private Instant ended;
   private Duration pause = Duration.ZERO;
@@ -97,12 +99,13 @@ public final class BackupSchedule {
 
   /** Makes a backup if one is due. */
   void check() {
-    if (isEmpty.getAsBoolean() || hasRegular() && !needsInterim()) {
-      return;
-    }
     try {
+      if (isEmpty.getAsBoolean() || !isDue()) {
+        return;
+      }
+      // A command may have made one meanwhile.
       findNewest();
-      if (!hasRegular() || needsInterim()) {
+      if (isDue()) {
         if (isWithin(failed, atMost(RETRY))) {
           return;
         }
@@ -121,8 +124,14 @@ public final class BackupSchedule {
     }
   }
 
+  private boolean isDue() {
+    return !hasRegular() || needsInterim();
+  }
+
   private boolean hasRegular() {
-    return isWithin(newestTime, options.interval()) && Files.exists(newest.folder());
+    return newest != null
+        && isWithin(newest.time(), options.interval())
+        && Files.exists(newest.folder());
   }
 
   /** Also if somebody has deleted the backup that the node reports as its last one. */
@@ -132,12 +141,12 @@ public final class BackupSchedule {
   }
 
   private void findNewest() {
-    newestTime = null;
+    newest = null;
     if (Files.isDirectory(options.directory())) {
-      newest = job.target().newest(manifest -> !manifest.isInterim()).orElse(null);
-      if (newest != null && newest.manifest().node().equals(job.peerId())) {
-        newestTime = newest.manifest().time();
-      }
+      job.target()
+          .newest(manifest -> !manifest.isInterim() && manifest.node().equals(job.peerId()))
+          .ifPresent(
+              backup -> newest = new RegularBackup(backup.folder(), backup.manifest().time()));
     }
   }
 

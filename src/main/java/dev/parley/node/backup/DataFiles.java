@@ -1,5 +1,6 @@
 package dev.parley.node.backup;
 
+import dev.parley.node.DataSettings;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.network.RootKeyFile;
 import dev.parley.node.store.db.PinnedFiles;
@@ -20,7 +21,6 @@ import java.util.regex.Pattern;
  */
 final class DataFiles {
 
-  static final String KEY = "node.key";
   private static final Pattern LEFT_OUT =
       Pattern.compile(
           String.join(
@@ -51,7 +51,7 @@ final class DataFiles {
     this.owner = Owner.of(data);
     this.notes = notes;
     walk(data.toRealPath(), "");
-    files.put(KEY, keyFile.toRealPath());
+    files.put(DataSettings.KEY_FILE, keyFile.toRealPath());
     if (new RecoveryNotes(data).isRootKeySaved()) {
       files.remove(RootKeyFile.NAME);
     }
@@ -78,7 +78,7 @@ final class DataFiles {
     }
     for (Path entry : Directories.list(directory)) {
       String name = prefix + entry.getFileName();
-      if (name.equals(KEY) || LEFT_OUT.matcher(name).matches()) {
+      if (name.equals(DataSettings.KEY_FILE) || LEFT_OUT.matcher(name).matches()) {
         continue;
       }
       if (!Files.isSymbolicLink(entry)) {

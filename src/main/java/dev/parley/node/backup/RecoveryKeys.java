@@ -2,12 +2,14 @@ package dev.parley.node.backup;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
+import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.DataSettings;
 import dev.parley.node.network.Founding;
 import dev.parley.node.network.NetworkFile;
 import dev.parley.node.network.RootKeyFile;
@@ -17,11 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -86,18 +88,10 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
   }
 
   static RecoveryKeys parse(String text) {
-    List<String> headings =
-        HEADING
-            .matcher(text)
-            .results()
-            .map(found -> found.group(1).toLowerCase(Locale.ROOT))
-            .toList();
-    if (Set.copyOf(headings).size() < headings.size()) {
-      throw new Malformed("a heading is there twice; give the keys of one node only");
-    }
-    byte[] rootSecret = section(text, ROOT);
-    byte[] nodeSecret = section(text, NODE);
-    byte[] id = section(text, NETWORK);
+    Map<String, String> sections = sections(text);
+    byte[] rootSecret = secret(sections, ROOT);
+    byte[] nodeSecret = secret(sections, NODE);
+    byte[] id = secret(sections, NETWORK);
     if (nodeSecret == null) {
       throw new Malformed("the heading \"" + NODE + ":\" is missing");
     }
@@ -111,25 +105,34 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
         root);
   }
 
-  /** The bytes of the words between a heading and the next one; null without that heading. */
-  private static byte[] section(String text, String name) {
-    Matcher heading = HEADING.matcher(text);
-    while (heading.find()) {
-      if (heading.group(1).equalsIgnoreCase(name)) {
-        int start = heading.end();
-        String words = text.substring(start, heading.find() ? heading.start() : text.length());
-        try {
-          byte[] bytes = Mnemonic.parse(words).entropy();
-          if (bytes.length != Hash.LENGTH) {
-            throw new InvalidKey("12 of the 24 words are missing");
-          }
-          return bytes;
-        } catch (InvalidKey e) {
-          throw new Malformed("below \"%s:\", %s".formatted(name, e.getMessage()));
-        }
+  /** The text below each heading. */
+  private static Map<String, String> sections(String text) {
+    Map<String, String> sections = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    List<MatchResult> headings = HEADING.matcher(text).results().toList();
+    for (int i = 0; i < headings.size(); i++) {
+      int end = i + 1 < headings.size() ? headings.get(i + 1).start() : text.length();
+      if (sections.put(headings.get(i).group(1), text.substring(headings.get(i).end(), end))
+          != null) {
+        throw new Malformed("a heading is there twice; give the keys of one node only");
       }
     }
-    return null;
+    return sections;
+  }
+
+  /** Null without that heading. */
+  private static byte[] secret(Map<String, String> sections, String heading) {
+    if (!sections.containsKey(heading)) {
+      return null;
+    }
+    try {
+      byte[] bytes = Mnemonic.parse(sections.get(heading)).entropy();
+      if (bytes.length != Hash.LENGTH) {
+        throw new InvalidKey("12 of the 24 words are missing");
+      }
+      return bytes;
+    } catch (InvalidKey e) {
+      throw new Malformed("below \"%s:\", %s".formatted(heading, e.getMessage()));
+    }
   }
 
   /** The secrets, with a few lines for whoever finds the paper in some years. */
@@ -160,15 +163,14 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
 
   /** Makes an empty directory the data directory of this node, without records. */
   void writeNode(Path data) throws IOException {
-    PrivateFiles.write(data.resolve(DataFiles.KEY), node.encoded());
+    PrivateFiles.write(data.resolve(DataSettings.KEY_FILE), node.encoded());
     NetworkFile.createIfMissing(data, network);
   }
 
   /** Does nothing without a root key. */
   void writeRootKey(Path data) throws IOException {
     if (root != null) {
-      String digits = HexFormat.of().formatHex(root.privateKey()) + "\n";
-      PrivateFiles.replace(RootKeyFile.in(data), digits.getBytes(StandardCharsets.US_ASCII));
+      PrivateFiles.replace(RootKeyFile.in(data), HexSecretFile.encode(root.privateKey()));
     }
   }
 
