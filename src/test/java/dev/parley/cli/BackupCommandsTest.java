@@ -92,7 +92,7 @@ class BackupCommandsTest {
       network.addPerson(Role.MEMBER);
       assertThat(fails(1, "doctor", "--data", data)).contains("! There is no backup.");
       assertThat(succeeds("backup", "--data", data, "--to", backups)).contains("0001_");
-      await().until(() -> fails(1, "doctor", "--data", data).contains("on this node's own disk"));
+      await().until(() -> fails(1, "doctor", "--data", data).contains("only on this machine"));
       assertThat(fails(1, "restore", "--from", backups, "--data", data)).contains("is not empty");
       network.stop("first");
       String second =

@@ -133,7 +133,7 @@ class LostServerTest {
     assertThat(fails("backup", "--copied", directory.toString(), "--data", server))
         .contains("no backup");
     backUp();
-    awaitDoctor("first", "! The backups are on this node's own disk");
+    awaitDoctor("first", "! The backups are only on this machine");
     succeeds("backup", "--copied", backups, "--data", server);
     awaitDoctor("first", "+ The last backup on another disk");
   }

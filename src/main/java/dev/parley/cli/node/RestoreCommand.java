@@ -59,7 +59,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
   public RestoreCommand() {
     super(
         "Restore a node from a backup or from its saved keys, or list or check backups.",
-        "Every file is verified. A damaged backup is refused, and nothing is ever overwritten.",
+        "Every file is verified. A damaged backup is refused, and no data is overwritten.",
         "With only --keys, a node that exists already gets the root key back.");
     atMostOneOf(dataOption, list, check);
   }

@@ -68,7 +68,7 @@ public final class Survival {
     if (saved.backupMs() != 0 || saved.copyMs() != 0) {
       facts.add(copy());
     }
-    if (roster != null) {
+    if (roster != null && (saved.hasRootKey() || !roster.nodes().isEmpty())) {
       facts.add(rootKey());
     }
     if (saved.restoredMs() != 0) {
@@ -184,7 +184,7 @@ public final class Survival {
     long time = saved.copyMs();
     String text =
         time == 0
-            ? "The backups are on this node's own disk, and would be lost with it."
+            ? "The backups are only on this machine, and would be lost with it."
             : "The last backup on another disk was made " + ago(time) + ".";
     if (isRecent(time)) {
       return SurvivalFact.ok(Topic.COPY, text, time);

@@ -118,6 +118,8 @@ class SurvivalTest {
     roster = new Roster(0, List.of());
     assertThat(warnings()).containsExactly(Topic.NODES);
     assertThat(fact(Topic.NODES).text()).contains("empty");
+    saved = new Saved(0, 0, 0, 0, false);
+    assertThat(facts()).noneMatch(fact -> fact.topic() == Topic.ROOT_KEY);
   }
 
   private List<Topic> warnings() {
