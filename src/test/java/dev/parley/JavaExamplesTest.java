@@ -19,6 +19,13 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.HostOptions;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.Libp2p;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.StreamLimits;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Address;
 import io.vertx.core.Promise;
@@ -62,8 +69,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 public class JavaExamplesTest {
 
   private static final Path DOCS = Path.of("src/main/resources/docs");
-  private static final List<String> PAGES =
-      List.of("build/embedding.md", "build/java-client.md", "build/bots.md");
+  private static final List<String> STABLE_PAGES =
+      List.of(
+          "build/embedding.md", "build/java-client.md", "build/bots.md", "../../../../README.md");
+  private static final List<String> INTERNAL_PAGES = List.of("build/libp2p.md", "run/demos.md");
   private static final Pattern PRINTS = Pattern.compile("// prints (.*)");
   private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
   private static final String IMPORTS =
@@ -72,15 +81,21 @@ public class JavaExamplesTest {
       import dev.parley.client.chat.*;
       import dev.parley.client.content.*;
       import dev.parley.client.store.ChatStorage;
+      import dev.parley.libp2p.*;
+      import dev.parley.libp2p.pubsub.*;
+      import dev.parley.neighbours.demos.DemosServerOptions;
+      import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
       import dev.parley.neighbours.direct.*;
       import dev.parley.node.*;
       import dev.parley.protocol.*;
       import io.vertx.core.*;
+      import io.vertx.core.buffer.Buffer;
       import io.vertx.core.json.*;
       import io.vertx.ext.web.*;
       import java.net.URI;
       import java.nio.file.Files;
       import java.nio.file.Path;
+      import java.security.SecureRandom;
       import java.util.*;
       """;
 
@@ -131,6 +146,16 @@ public class JavaExamplesTest {
               true);
     }
 
+    protected final Host echoHost() {
+      PrivateKey hostKey = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
+      HostOptions local = HostOptions.of(hostKey, Multiaddr.parse("/ip4/127.0.0.1/tcp/0"));
+      return Libp2p.host(
+              vertx,
+              local,
+              host -> host.handle("/echo/1.0.0", StreamLimits.DEFAULT, in -> in.pipeTo(in)))
+          .await();
+    }
+
     /** Creates the directory, and the key file that the snippet opens. */
     private void createFiles(Snippet snippet) throws IOException {
       Files.createDirectories(home);
@@ -158,7 +183,14 @@ public class JavaExamplesTest {
               .replace("URI.create(\"http://127.0.0.1:3000\")", "url")
               .replace("fromJson(settings)", "fromJson(isolated(settings))")
               .replace("listen(8080", "listen(0")
+              .replace("0.0.0.0/tcp/4001", "127.0.0.1/tcp/0")
+              .replace("Multiaddr.parse(\"/ip4/192.0.2.7/tcp/4001/p2p/16Uiu2HAm…\")", "echo")
               .replace("5555", Integer.toString(FreePort.next()));
+      if (code.contains("host.connect(") || code.contains("start(host")) {
+        body =
+            "Multiaddr echo = echoHost().addresses().get(0); Host host = echoHost(); host.loop().execute(() -> {%n%s%n});"
+                .formatted(body);
+      }
       return "%s%s%npublic class %s extends %s { protected void run() throws Exception {%n%s%n}}"
           .formatted(IMPORTS, imports, name, Given.class.getCanonicalName(), body);
     }
@@ -177,11 +209,17 @@ public class JavaExamplesTest {
 
   static List<Snippet> snippets() throws IOException {
     List<Snippet> snippets = new ArrayList<>();
-    for (String page : PAGES) {
+    for (String page : Stream.concat(STABLE_PAGES.stream(), INTERNAL_PAGES.stream()).toList()) {
       List<String> blocks = blocks(page, "java").toList();
       for (int i = 0; i < blocks.size(); i++) {
         if (!blocks.get(i).contains("void main(")) {
-          snippets.add(new Snippet(page.replaceAll("\\W", "_") + "_" + (i + 1), blocks.get(i)));
+          snippets.add(
+              new Snippet(
+                  (STABLE_PAGES.contains(page) ? "stable_" : "internal_")
+                      + page.replaceAll("\\W+", "_")
+                      + "_"
+                      + (i + 1),
+                  blocks.get(i)));
         }
       }
     }
@@ -244,7 +282,11 @@ public class JavaExamplesTest {
   /** The guide says itself that direct sessions are internal. */
   @Test
   void the_snippets_use_only_the_stable_api() {
-    List<JavaClass> snippets = new ClassFileImporter().importPath(directory).stream().toList();
+    List<JavaClass> snippets =
+        new ClassFileImporter()
+            .importPath(directory).stream()
+                .filter(one -> one.getName().startsWith("stable_"))
+                .toList();
     assertThat(snippets).isNotEmpty();
     assertThat(snippets.stream().flatMap(one -> one.getAccessesFromSelf().stream()))
         .filteredOn(access -> access.getTargetOwner().getPackageName().startsWith("dev.parley."))

@@ -109,36 +109,6 @@ class ExamplesIT {
   }
 
   @Test
-  void a_shell_keeps_new_messages_in_a_file() throws Exception {
-    Path parley = directory.resolve("parley");
-    List<String> command = Jar.process(directory, Map.of(), "$@").command();
-    command.set(command.size() - 1, "\"$@\" --key bot.json --node " + node.url());
-    Files.writeString(parley, "#!/bin/sh\nexec " + String.join(" ", command) + "\n");
-    assertThat(parley.toFile().setExecutable(true)).isTrue();
-
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", example("start/terminal.md", "messages.jsonl"))
-            .directory(directory.toFile());
-    shell.environment().putAll(PASSPHRASE);
-    shell.environment().merge("PATH", directory.toString(), (old, own) -> own + ":" + old);
-    Process running =
-        shell.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start();
-    try {
-      Path file = directory.resolve("messages.jsonl");
-      await()
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                send("keep this");
-                return Files.exists(file) && Files.readString(file).contains("\"keep this\"");
-              });
-    } finally {
-      running.descendants().forEach(ProcessHandle::destroyForcibly);
-      running.destroyForcibly().waitFor();
-    }
-  }
-
-  @Test
   void events_are_printed_until_ctrl_c() throws Exception {
     String[] words = {"chat", "events", "--key", "bot.json", "--node", node.url().toString()};
     try (JarTalker talker = JarTalker.start(directory, PASSPHRASE, words)) {

@@ -94,6 +94,7 @@ public final class JarTalker implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly().onExit().join();
   }
 }
