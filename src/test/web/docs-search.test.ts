@@ -27,6 +27,12 @@ const QUESTIONS: Record<string, string> = {
   'kick someone who left club': 'run/private#remove-a-person-delete-a-user',
   'https cert expired': 'run/problems#the-node-gets-no-certificate',
   'send message with curl': 'build/gateway#send-a-message-with-curl-or-by-a-webhook',
+  'I forgot my password, how do I get my messages back': 'start/account#forgot-your-password',
+  'how do I use it on my phone and laptop at the same time': 'start/account#use-a-second-device',
+  'how to delete a message I sent': 'start/client#delete-a-message',
+  'how to upgrade to a new version': 'run/upgrade',
+  'ban a user': 'run/private#remove-a-person-delete-a-user',
+  'maven dependency for java client': 'build/java-client#add-the-dependencies',
 };
 
 const node = await new Node('local').start();

@@ -53,7 +53,7 @@ final class P2pPart implements NodePart {
     String text = FailureText.of(failure);
     return new CannotStart(
         text.startsWith("cannot listen on")
-            ? text.replaceFirst("listen on", "listen for peers on")
+            ? text.replaceFirst("listen on", "listen for peers on") + "; see the setting p2p.listen"
             : "cannot start the role p2p: " + text,
         failure);
   }

@@ -19,7 +19,7 @@ abstract class SecretsCommand extends Command implements Runnable {
   public final void run() {
     BotCommand.Stored stored = bot.stored();
     if (!stored.printer().hasRun()) {
-      throw new Failure("this bot has not been ready yet; start it with `parley bot`");
+      throw new Failure("this bot has not been ready yet; start it, or wait and read its log");
     }
     run(stored.secrets(), stored.printer());
   }

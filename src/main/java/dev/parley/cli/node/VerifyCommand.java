@@ -42,6 +42,7 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
         "The node may be running; later changes are ignored.",
         "With --node and --against, compare two running nodes and list each record that differs.",
         "Private nodes compare only for an operator of --node: add --data or --key.",
+        "Open nodes with p2p.allow_peers refuse the comparison.",
         "With --client, compare the web client that a node serves with that of this program.",
         "A node may serve another page to others; if you cannot trust it, use `parley web`.");
   }
