@@ -34,6 +34,9 @@ test('a sixth pin replaces the oldest, a pin follows edits and deletes, and none
   await until(() => atBen.description.value === 'Tuesdays', 'the description');
   await hasPins(atBen, ...'fedcb');
   assert.deepEqual([rowOf(ben, id)!.unread, previewIn(ben, id), arrivals.value.length], [6, 'f', 6]);
+  // The last row on the screen is no message.
+  atBen.markRead(atBen.messages.value.findLast(({ content }) => content.type === 'description')!.id);
+  await until(() => rowOf(ben, id)!.unread === 0, 'that all is read');
   await assert.rejects(atBen.pin(idOf(atBen, 'a'), true));
 
   await atAda.edit(idOf(atAda, 'c'), { text: 'C' });

@@ -580,7 +580,7 @@ export interface Chat {
   /** Tells the others that the user is typing. Call it for each keystroke. */
   typed(): void;
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
-  /** Marks all messages up to this one as read. A request gets no read receipt before `people.accept`. */
+  /** Marks all messages up to this row as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
   /** Notes that some messages of `unseen` were on the screen. */
   markSeen(messages: readonly MessageId[]): void;

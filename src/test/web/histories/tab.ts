@@ -163,7 +163,7 @@ export class Tab extends App {
     if (await this.open(id)) {
       const chat = this.parley.opened.value!;
       if (chat.later.value) await this.finish(chat.showNewest());
-      const last = chat.messages.value.findLast(({ content }) => content.type === 'text');
+      const last = chat.messages.value.at(-1);
       if (last) chat.markRead(last.id);
       chat.markSeen(chat.unseen.value);
     }

@@ -627,8 +627,11 @@ export class ChatView implements Chat {
     const { session, chats } = this.parts;
     const chat = this.chats.at(this.id).peek()!;
     const { position } = chat;
+    // The row may be an event, such as a join. The read position can only be at a message.
+    const rows = this.messages.peek().map(row => row.id);
+    const upToRow = new Set(rows.slice(0, rows.indexOf(id) + 1));
     const messages = this.window.messages.peek();
-    const seen = messages.slice(0, messages.findIndex(one => idOf(one) === id) + 1);
+    const seen = messages.slice(0, messages.findLastIndex(one => upToRow.has(idOf(one))) + 1);
     // The user's own messages are nothing new to read. The position passes them only if the count includes messages
     // that are not shown.
     const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);

@@ -13,10 +13,7 @@ const AHEAD_ROWS = 5;
  */
 const KEPT_MESSAGES = 200;
 
-/** A read position can only be at a message that the server has. */
-const isOnServer = ({ content, delivery }: Message): boolean =>
-  !['member', 'title', 'picture', 'renamed', 'missing', 'expired', 'timer'].includes(content.type) &&
-  !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
+const isOutgoing = ({ delivery }: Message): boolean => ['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
 
 /**
  * Marks the messages that the user can see as read, and loads more when an end of the window comes near.
@@ -45,7 +42,7 @@ export function useReading(
     const first = Math.min(...visible.map(entry => entry.first));
     const last = visible.at(-1)?.last ?? -1;
 
-    const read = messages.findLast((message, index) => index <= last && isOnServer(message));
+    const read = messages.findLast((message, index) => index <= last && !isOutgoing(message));
     if (read && read.id !== state.readId && read.time >= state.readTime && document.visibilityState === 'visible') {
       [state.readId, state.readTime] = [read.id, read.time];
       chat.markRead(read.id);
