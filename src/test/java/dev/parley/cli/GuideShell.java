@@ -45,6 +45,7 @@ final class GuideShell implements AutoCloseable {
                 .toFile()
                 .setExecutable(true))
         .isTrue();
+    Files.createSymbolicLink(parley.resolveSibling("parley.jar"), Jar.FILE.toAbsolutePath());
     set("PATH", parley.getParent() + File.pathSeparator + System.getenv("PATH"));
 
     set("PARLEY_PASSPHRASE", "try");

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("soak")
 class ShellGuidesIT {
 
+  private static final String README = "../../../../README.md";
   private static final String LINK = "(http\\S+#join=\\S+)\\s";
   private static final String PEER_ID = "node=(\\S+)\\s";
 
@@ -42,7 +43,7 @@ class ShellGuidesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../../../../README.md", "start/two-minutes.md"})
+  @ValueSource(strings = {README, "start/two-minutes.md"})
   void a_node_for_the_wifi_prints_a_link_that_works(String page) throws Exception {
     shell = new GuideShell(page, home);
     shell.movePort(3000);
@@ -51,6 +52,16 @@ class ShellGuidesIT {
     shell.run("parley key new --light && parley chat join '" + link + "' --name Ada");
 
     assertThat(shell.run("parley network members --data club")).containsPattern("admin.*Ada");
+  }
+
+  @Test
+  void the_fat_jar_starts_a_node() throws Exception {
+    shell = new GuideShell(README, home);
+    shell.set("PARLEY_HTTP_PORT", "0");
+
+    urlOf(shell.start(shell.block("java -jar")));
+
+    shell.assertAllBlocksRanBut(".ci/start", ".ci/run", "--data club", "Parley.create");
   }
 
   @Test
@@ -98,7 +109,7 @@ class ShellGuidesIT {
     assertThat(shell.run(shell.block("chat fetch"))).contains("The boat code");
     assertThat(home.resolve("ada.parley")).isNotEmptyFile();
 
-    shell.run(shell.block("chat lost"));
+    shell.run("echo y | " + shell.block("chat lost"));
     shell.run("[ \"$(parley key show)\" != $ADA ]");
     assertThat(shell.run("parley chat read $GROUP")).contains("The backup is done");
     shell.assertAllBlocksRanBut();
@@ -254,7 +265,7 @@ class ShellGuidesIT {
         "https://club.example/#join=…", found(shell.run("parley network invite; echo ."), LINK));
     shell.replace("http://127.0.0.1:3000", urlOf(node));
     shell.write("SecretBot.java", shell.block("class SecretBot"));
-    Files.createSymbolicLink(home.resolve("target/parley.jar"), Jar.FILE.toAbsolutePath());
+
     List<String> commands = shell.commands("SecretBot.java");
 
     shell.set("BOT", found(shell.run(commands.get(0)), "(0x\\w+)"));
