@@ -195,7 +195,9 @@ test('a thief who is first is undone by an admin', async () => {
     [earlier[0]!.person.address, followers.map(({ address }) => address), letIn.map(({ person }) => person.name)],
     [old, [addressOf(thief)], ['Mallory']],
   );
-  const link = await admin.replace(old, { remove: [addressOf(accomplice)] });
+  const mislaid = await admin.replace(old, { remove: [addressOf(accomplice)] });
+  const link = await admin.replace(old);
+  await assert.rejects(eva.joining.look(codeOf(mislaid)), ({ problem }: any) => problem.reason === 'revoked');
   assert.ok((await eva.joining.look(codeOf(link))).replacesAccount);
   await eva.joining.join(codeOf(link));
   await connected(eva);

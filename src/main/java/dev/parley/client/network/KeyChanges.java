@@ -52,7 +52,7 @@ public final class KeyChanges {
   /** The joins by links with approval. */
   private final Set<Hash> requests;
 
-  private record Replacement(Address admin, Set<Address> joined, Set<Hash> joins) {}
+  private record Replacement(Hash link, Address admin, Set<Address> joined, Set<Hash> joins) {}
 
   private KeyChanges(
       GroupState state,
@@ -92,7 +92,8 @@ public final class KeyChanges {
     Map<Hash, Replacement> byLink = new HashMap<>();
     for (LimitedAdd link : state.limited().values()) {
       if (replaced.containsKey(link.id())) {
-        Replacement one = new Replacement(link.author(), new HashSet<>(), new HashSet<>());
+        Replacement one =
+            new Replacement(link.id(), link.author(), new HashSet<>(), new HashSet<>());
         byLink.put(link.id(), one);
         replacements.computeIfAbsent(replaced.get(link.id()), key -> new ArrayList<>()).add(one);
       }
@@ -117,6 +118,12 @@ public final class KeyChanges {
         .filter(op -> state.limitedOps().contains(op.key()) && links.contains(op.prev().get(0)))
         .map(MemberOp::key)
         .collect(Collectors.toSet());
+  }
+
+  /** Whether this is the add of an admin's link that replaces a key. */
+  boolean replaces(Hash link, Address old) {
+    return replacements.getOrDefault(old, List.of()).stream()
+        .anyMatch(one -> one.link().equals(link));
   }
 
   /** For use outside the network: a stolen key is stolen everywhere, but a removal is not. */

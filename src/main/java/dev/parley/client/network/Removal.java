@@ -163,6 +163,9 @@ final class Removal {
       throw new Malformed("neither your own key nor the root key can be replaced by a link");
     }
     KeyChanges changes = lockOut();
+    // Otherwise whoever finds an earlier link would come in too, perhaps as an admin.
+    links(link -> link.state() == Link.State.LIVE && changes.replaces(link.add(), target))
+        .forEach(link -> revoker.revoke(link, false));
     Terms terms = Terms.NONE.with(Term.REPLACES, target);
     Terms all = changes.wasAdmin(target) ? terms.with(Term.ADMIN) : terms;
     return new LinkMaker(client, lists).forPerson(network, LinkOptions.PERSON, all);

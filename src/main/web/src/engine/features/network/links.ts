@@ -102,6 +102,8 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   /** A link for the owner of a lost key. */
   async replacing(old: Address, admin: boolean): Promise<Link> {
     const roster = await this.requireRoster();
+    for (const earlier of (await this.parts.roster.verify()).unusedLinksFor(old))
+      await endLink(this.session, roster, earlier, true);
     const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old, admin };
     await this.add(roster, plan);
     return this.made(plan);

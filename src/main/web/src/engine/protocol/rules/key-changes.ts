@@ -101,6 +101,13 @@ export class KeyChanges {
     return this.state.complete.has(op);
   }
 
+  /** The admins' links that replace a key, and by which nobody has come yet. */
+  unusedLinksFor(key: Address): Address[] {
+    return this.byAdmins(key)
+      .filter(({ add, until }) => until === undefined && !this.joins.has(add))
+      .map(({ user }) => user);
+  }
+
   private byAdmins(key: Address): Grant[] {
     return this.invitations.get(key)?.filter(({ byLink }) => !byLink) ?? [];
   }

@@ -169,6 +169,20 @@ class NetworkClientTest {
         .containsExactlyInAnyOrder(tuple(newAda, Role.ADMIN), tuple(newBen, Role.MEMBER));
   }
 
+  @Test
+  void a_second_link_for_a_lost_key_revokes_the_first() {
+    NetworkClient root = NetworkClient.of(club.root());
+    JoinLink mislaid = await(root.replace(ada.address())).link();
+    JoinLink forBen = await(root.replace(ben.address())).link();
+
+    JoinLink link = await(root.replace(ada.address())).link();
+
+    assertThatThrownBy(() -> club.join(mislaid, 1)).hasCauseInstanceOf(LinkRefusedException.class);
+    club.join(link, 1);
+    club.join(forBen, 1);
+    assertThat(club.people()).hasSize(2);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_removed_node_takes_along_the_nodes_that_came_by_its_link(boolean throwOut) {
