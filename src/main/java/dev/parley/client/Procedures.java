@@ -103,9 +103,10 @@ public final class Procedures {
     if (!answer.isComplete()) {
       sleepUntil(answer);
     }
-    return answer.succeeded()
-        ? answer.result()
-        : Procedures.<T, RuntimeException>rethrow(answer.cause());
+    if (answer.failed()) {
+      Procedures.<RuntimeException>rethrow(answer.cause());
+    }
+    return answer.result();
   }
 
   private static void sleepUntil(Future<?> answer) {
@@ -134,7 +135,7 @@ public final class Procedures {
   }
 
   @SuppressWarnings("unchecked")
-  private static <T, E extends Throwable> T rethrow(Throwable failure) throws E {
+  private static <E extends Throwable> void rethrow(Throwable failure) throws E {
     throw (E) failure;
   }
 
