@@ -27,7 +27,7 @@ const QUESTIONS: Record<string, string> = {
   'kick someone who left club': 'run/private#remove-a-person-delete-a-user',
   'https cert expired': 'run/problems#the-node-gets-no-certificate',
   'send message with curl': 'build/gateway#send-a-message-with-curl-or-by-a-webhook',
-  'I forgot my password, how do I get my messages back': 'start/account#forgot-your-password',
+  'I forgot my password, how do I get my messages back': 'start/account#forgot-your-password-or-your-words',
   'how do I use it on my phone and laptop at the same time': 'start/account#use-a-second-device',
   'how to delete a message I sent': 'start/client#delete-a-message',
   'how to upgrade to a new version': 'run/upgrade',

@@ -167,6 +167,8 @@ class BackupCommandsTest {
 
     assertThat(restored.resolve("node.key")).hasSameBinaryContentAs(Path.of(data, "node.key"));
     assertThat(fails(1, "doctor", "--data", to)).contains("not running, or is still starting");
+    assertThat(fails(1, "doctor", "--data", to, "--node", "http://127.0.0.1:1"))
+        .contains("connection refused", "journalctl");
   }
 
   @Test

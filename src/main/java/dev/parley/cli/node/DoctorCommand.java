@@ -6,6 +6,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.UnreachableException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.UrlFile;
 import io.vertx.core.json.JsonObject;
@@ -64,6 +65,10 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
       return link.await(link.client().overview());
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
+    } catch (UnreachableException e) {
+      throw new Failure(
+          e.getMessage() + " (if it is not just starting, read its log: sudo journalctl -u parley)",
+          e);
     } catch (ApiException e) {
       throw OperatorKeyFile.explain(e, key, url);
     }

@@ -79,8 +79,8 @@ final class OperatorKeyFile {
         .orElseThrow(
             () ->
                 new Failure(
-                    "only operators may ask: name the node's data directory with --data on its own"
-                        + " machine, or your key file with --key"));
+                    "only operators may ask, and there is no readable key of a node at %s: name the node's data directory with --data on its own machine, or your key file with --key"
+                        .formatted(data.settings().keyFile())));
   }
 
   /** Says what to do if the node has refused the key. Returns other failures as they are. */
