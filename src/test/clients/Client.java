@@ -24,7 +24,7 @@ final class Client {
     List<String> texts = new ArrayList<>();
     String after = null;
     do {
-      MessagesPage page = dialogs.listDialogMessages(PEER, 2, after, null, null, null);
+      MessagesPage page = dialogs.listDialogMessages(PEER, 2, after, null, null, null, null);
       page.getMessages().forEach(message -> texts.add(message.getText()));
       after = page.getNext();
     } while (after != null);
