@@ -249,6 +249,7 @@ class ListedGroupCommandsTest {
     assertThat(run("ada", "network members").out()).doesNotContain(mara);
 
     assertThat(run("ada", "network remove Eve").lines()).containsExactly("removed " + eve);
+    assertThat(attempt("ada", "network add Mara --admin").err()).contains("is no member yet");
     assertThat(run("ada", "network approve Mara").lines()).containsExactly("approved " + mara);
 
     assertThat(run("mara", "chat inbox").out()).contains("General");

@@ -45,6 +45,10 @@ final class AddCommand extends Command implements Runnable {
     if (target.address().equals(session.network().root())) {
       throw new Failure("this is the root key, whose role can't be changed");
     }
+    // Any stranger can wait under the name of a member.
+    if (admin.get() && session.network().waiting().contains(target.address())) {
+      throw new Failure(target.address() + " is no member yet, and waits for approval");
+    }
     Role role = target.isNode() ? Role.NODE : admin.get() ? Role.ADMIN : Role.MEMBER;
     session
         .links(false)
