@@ -126,9 +126,12 @@ public final class HandBackApi {
     if (record instanceof Message && !record.author().equals(caller)) {
       return new Checked(entry.id(), null, ErrorCode.USER_MISMATCH.toString());
     }
-    boolean lacksConsent =
-        record instanceof MemberOp op && GroupOp.of(op).successor() != null && !Consent.isGiven(op);
-    return authenticator.isSigned(record) && !lacksConsent
+    // No successor is let in here. So an author could hide under a key that no admin can remove.
+    boolean isBadLeave =
+        record instanceof MemberOp op
+            && GroupOp.of(op).successor() != null
+            && (!Consent.isGiven(op) || op.author().equals(caller));
+    return authenticator.isSigned(record) && !isBadLeave
         ? new Checked(entry.id(), record, null)
         : new Checked(entry.id(), null, MALFORMED);
   }

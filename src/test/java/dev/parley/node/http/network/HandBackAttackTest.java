@@ -7,6 +7,7 @@ import static dev.parley.node.http.network.PrivateNode.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.crypto.Consent;
 import dev.parley.node.http.HandedBack;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser;
@@ -370,7 +371,25 @@ class HandBackAttackTest {
             claim,
             heads(mallory, network.roster));
 
-    assertThat(handBack(mallory, again, leave)).containsExactly("exists", "malformed");
+    assertThat(handBack(mallory, again)).containsExactly("exists");
+    assertThat(handBack(ada, leave)).containsExactly("malformed");
+  }
+
+  @Test
+  void a_member_cannot_hide_behind_a_successor_who_is_not_let_in() {
+    Terms consent = Consent.terms(network.roster.id(), mallory.address(), network.stranger().key);
+    MemberOp leave =
+        op(
+            mallory,
+            network.roster,
+            OpType.REMOVE,
+            mallory,
+            Role.MEMBER,
+            consent,
+            heads(mallory, network.roster));
+
+    assertThat(handBack(mallory, leave)).containsExactly("malformed");
+    assertThat(handBack(ada, leave)).containsExactly("accepted");
   }
 
   @Test
