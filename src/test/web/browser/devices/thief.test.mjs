@@ -46,7 +46,7 @@ async function lockOut({ page }) {
 
 async function putBack(group, reason) {
   await open(ada, group);
-  await ada.page.locator('.history-request', { hasText: reason }).waitFor();
+  await ada.page.locator('.request-bar', { hasText: reason }).waitFor();
   await press(ada.page, 'Add the new account');
   await ada.page.getByRole('button', { name: 'Add the new account' }).waitFor({ state: 'detached' });
 }

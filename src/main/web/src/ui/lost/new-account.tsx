@@ -33,7 +33,7 @@ function Prompt({ chat, change }: { chat: Chat; change: NewAccount }): JSX.Eleme
     else replace({ at: 'chat', chat: id });
   };
   return (
-    <div class="history-request stack">
+    <div class="request-bar stack">
       <div role="status">
         <p>
           {now
