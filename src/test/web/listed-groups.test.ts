@@ -21,7 +21,7 @@ import {
   say,
   texts,
 } from './people';
-import { codeOf, isOutside, newcomer } from './private-network';
+import { codeOf, isOutside, newAdmin, newcomer } from './private-network';
 import { sizeOf } from './size.mjs';
 import { idle, until } from './wait.mjs';
 
@@ -181,7 +181,7 @@ test('when somebody’s join of the network becomes void, the group gets a key t
 });
 
 test('a new account is back in its listed groups by itself, after a lock-out and after a replacement', async () => {
-  const eva = await colleague('Eva');
+  const eva = await newAdmin('Eva', ada);
   const id = await eva.listed.create('group', 'Scullers', true);
   const finn = await colleague('Finn');
   await finn.listed.join(id);

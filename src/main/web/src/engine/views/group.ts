@@ -198,8 +198,8 @@ export class GroupView {
   }
 
   /** The key in whose place an op has put its target. */
-  private replacedBy({ op, op_id, target }: Op, state: GroupState): Address | undefined {
-    if (op !== 'add' || membershipsOf(state, target)[0]?.add !== op_id) return undefined;
+  private replacedBy({ op, hlc, target }: Op, state: GroupState): Address | undefined {
+    if (op !== 'add' || membershipsOf(state, target).some(({ from }) => from < BigInt(hlc))) return undefined;
     const { replaced } = this.successors;
     return replaced.value.findLast(old => state.byUser.has(old) && this.successors.chain(old).indexOf(target) > 0);
   }
