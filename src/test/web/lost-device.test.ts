@@ -371,7 +371,8 @@ test('after a lock-out the owner sees whom the thief has let in', async () => {
   const nia = await newAdmin('Nia', ada);
   const group = await nia.groups.create('group', 'Hers', []);
   const helper = await joinQuietly(await nia.links.forPerson());
-  await nia.groups.add(group, [helper], 'admin');
+  await nia.groups.add(group, [helper]);
+  await nia.groups.setRole(group, helper, 'admin');
 
   await lockOut(nia);
 

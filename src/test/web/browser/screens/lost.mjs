@@ -7,7 +7,12 @@ const lockOut = page =>
   page.evaluate(() => {
     const { me, conversations, lostDevice } = window.parley;
     const groups = conversations.value.filter(({ kind }) => kind === 'group');
-    const added = [{ person: window.people.ken, role: 'member', chat: groups[0], since: Date.now() }];
+    const added = [groups[0], undefined].map(chat => ({
+      person: window.people.ken,
+      role: 'member',
+      chat,
+      since: Date.now(),
+    }));
     lostDevice.leftToDo = async () => ({ waiting: groups.slice(0, 1), created: groups.slice(-1), added });
     me.value = { ...me.value, lockOut: 'done' };
   });

@@ -1,5 +1,7 @@
-import type { JSX } from 'preact';
-import type { Conversation, Me } from '../../model';
+import { Fragment, type JSX } from 'preact';
+import { append } from '../../engine/base/lists';
+import type { Address, Conversation, Me } from '../../model';
+import type { Added } from '../../succession';
 import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
 import { PersonFlag } from '../components/flag';
@@ -66,6 +68,8 @@ function LockOut({ me }: { me: Me }): JSX.Element {
 function LeftToDo({ me }: { me: Me }): JSX.Element {
   const { lostDevice, groups, conversations, network } = useParley();
   const { value, reload } = useLoad(() => lostDevice.leftToDo(), [conversations.value]);
+  const byPerson = new Map<Address, Added[]>();
+  for (const one of value?.added ?? []) append(byPerson, one.person.address, one);
   const recreate = ({ id, title }: Conversation): void =>
     present(close => (
       <Confirm
@@ -111,19 +115,20 @@ function LeftToDo({ me }: { me: Me }): JSX.Element {
           {value.created.map(chat => row(chat, () => recreate(chat)))}
         </Card>
       )}
-      {value && value.added.length > 0 && (
+      {byPerson.size > 0 && (
         <Card label={t('lost.added')} hint={t('lost.added.hint')}>
-          {value.added.map(({ person, role, chat, since }, index) => (
+          {[...byPerson].map(([address, all]) => (
             <Row
-              key={index}
-              picture={<PersonFlag person={person} size={36} />}
-              label={<Name person={person} />}
-              detail={
-                <>
-                  {t(`lost.added.${role}`, { date: date(since), time: clock(since) })} ·{' '}
-                  {chat ? <TitleOf chat={chat} /> : network.value?.name}
-                </>
-              }
+              key={address}
+              picture={<PersonFlag person={all[0]!.person} size={36} />}
+              label={<Name person={all[0]!.person} />}
+              detail={all.map(({ role, chat, since }, index) => (
+                <Fragment key={index}>
+                  {index > 0 && <br />}
+                  {chat ? <TitleOf chat={chat} /> : network.value?.name} ·{' '}
+                  {t(`lost.added.${role}`, { date: date(since), time: clock(since) })}
+                </Fragment>
+              ))}
             />
           ))}
         </Card>

@@ -15,10 +15,15 @@ import type { Successors } from './successors';
 const RECENT_MS = 30 * DAY;
 const MAX_LISTED = 256;
 
-/** What some keys have recently granted to others. */
+/** What some keys have recently granted to others and is still in force: one grant for each, the highest. */
 function grantsBy(state: GroupState, keys: readonly Address[], self: Address, now: Time): Grant[] {
-  const toOthers = state.grants.filter(({ user }) => user !== self && !keys.includes(user));
-  return toOthers.filter(({ addedBy, from }) => keys.includes(addedBy) && now - timeOf(String(from)) < RECENT_MS);
+  const toOthers = state.grants.filter(
+    ({ user, until }) => user !== self && !keys.includes(user) && until === undefined,
+  );
+  const recent = toOthers
+    .filter(({ addedBy, from }) => keys.includes(addedBy) && now - timeOf(String(from)) < RECENT_MS)
+    .sort((a, b) => Number(a.role === 'admin') - Number(b.role === 'admin') || Number(a.from - b.from));
+  return [...new Map(recent.map(grant => [grant.user, grant])).values()];
 }
 
 export interface AddedParts {
@@ -39,9 +44,8 @@ export async function addedByFormerKeys(parts: AddedParts, chats: readonly Conve
   for (const chat of [undefined, ...chats]) {
     const state = resolved((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
     const grants = state ? grantsBy(state, successors.former.peek(), session.self, session.env.now()) : [];
-    for (const { user: address, role, from, until } of grants)
-      if (until === undefined && role !== 'invitation')
-        found.push({ address, role, chat, since: timeOf(String(from)) });
+    for (const { user: address, role, from } of grants)
+      if (role !== 'invitation') found.push({ address, role, chat, since: timeOf(String(from)) });
   }
   const listed = found.sort((a, b) => b.since - a.since).slice(0, MAX_LISTED);
   await people.askAll(listed.map(({ address }) => address)).catch(tolerate(session.env));
