@@ -319,6 +319,11 @@ test('an admin who has lost her account comes back as an admin, and a former adm
   await admin.remove(addressOf(una));
 
   const member = await newcomer('Vic', await admin.replace(addressOf(vic)));
+  const { outsiders } = await admin.overview();
+  assert.deepEqual(
+    [una, vic].map(one => outsiders.find(({ person }) => person.address === addressOf(one))!.standing),
+    ['former', 'replaced'],
+  );
   const link = await admin.replace(addressOf(una));
   assert.equal((await ada.links.list()).find(({ id }) => id === link.id)!.leadsTo, 'admin');
   const again = await newcomer('Una', link);

@@ -197,7 +197,8 @@ export interface NetworkNode {
 /** Somebody who is not in the network, but has records on the nodes or was removed. */
 export interface Outsider {
   readonly person: Person;
-  readonly standing: 'former' | 'stranger';
+  /** `replaced` is a former account whose place another one has taken. */
+  readonly standing: 'former' | 'replaced' | 'stranger';
   readonly stored: number;
 }
 

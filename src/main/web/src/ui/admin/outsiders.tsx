@@ -88,8 +88,8 @@ function OutsiderRow({
       showTitle: true,
       anchor,
       items: [
-        { icon: 'addPerson', label: t('outsiders.add'), select: add },
-        ...(standing === 'former'
+        ...(standing !== 'replaced' ? [{ icon: 'addPerson', label: t('outsiders.add'), select: add } as const] : []),
+        ...(standing !== 'stranger'
           ? [{ icon: 'buoy', label: t('replace'), select: () => askToReplace(admin, person) } as const]
           : []),
         { icon: 'trash', label: t('outsiders.purge'), danger: true, select: purge },

@@ -151,9 +151,9 @@ export class AdminActions implements Admin {
         .sort((a, b) => b.bytes - a.bytes)
         .slice(0, MAX_OUTSIDERS);
       await this.parts.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
-      const all = outsiders.map(({ address, standing, bytes }) => ({
+      const all = outsiders.map(({ address, standing, bytes }): Outsider => ({
         person: this.parts.people.at(address).peek(),
-        standing,
+        standing: standing === 'former' && verified?.followersOf(address).length ? 'replaced' : standing,
         stored: bytes,
       }));
       const storedByStrangers = all.filter(isLink).reduce((rest, { stored }) => rest - stored, former.strangers);
