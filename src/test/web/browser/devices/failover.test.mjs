@@ -14,7 +14,7 @@ const line = ({ page }) =>
 /** Waits until the page uses its own node. Other notices about the connection take the place of the line. */
 const isBack = device =>
   line(device)
-    .or(device.page.locator('.list-pane').getByText(/^(Updating…|Offline\.)/))
+    .or(device.page.locator('.list-pane').getByText(/^(Updating…|Can’t reach the server\.)/))
     .waitFor({ state: 'detached' });
 
 async function say(from, to, text) {

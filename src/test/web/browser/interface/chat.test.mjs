@@ -91,7 +91,7 @@ test('offline, a message waits and a phone says so in the chat', async () => {
     await page.getByRole('button', { name: 'Send' }).click();
     await messageWith(page, 'On my way').getByRole('img', { name: 'Waiting for connection' }).waitFor();
     await page.clock.fastForward(3_000);
-    await page.locator('.chat').getByText('Messages will send when you’re back.').waitFor();
+    await page.locator('.chat').getByText('Messages will send later.').waitFor();
   });
 });
 

@@ -156,11 +156,11 @@ test('a lost connection is announced once, however often the page tries again', 
 
     await connect('offline');
     while ((await strip.count()) === 0) await page.clock.runFor(1_000);
-    assert.equal(await strip.innerText(), 'Offline. Messages will send when you’re back.');
+    assert.equal(await strip.innerText(), 'Can’t reach the server. Messages will send later.');
     for (const state of ['connecting', 'offline', 'live']) await connect(state);
     await strip.waitFor({ state: 'detached' });
 
-    assert.deepEqual(await page.evaluate(() => window.said), ['You’re offline.', 'You’re back online.']);
+    assert.deepEqual(await page.evaluate(() => window.said), ['Can’t reach the server.', 'Connected again.']);
   }));
 
 test('the reminder to save the recovery words can be put off, and leads to them', () =>

@@ -64,7 +64,7 @@ export default [
   ['warnings', '', steps(chat('Harbour crew'), trouble, see('Ten minutes'))],
   ['long text', '', steps(chat('Ada'), longText, see('Read more'))],
   ['too long', '', steps(chat('Ada'), type('Too long. '.repeat(101)))],
-  ['offline', '', steps(goOffline, chat('Wilhelmina'), see('Offline'))],
+  ['offline', '', steps(goOffline, chat('Wilhelmina'), see('Messages will send later'))],
   ['channel', '', chat('Node news')],
   ['request', '', chat('Ken Ōtа')],
   ['empty', '', emptyChat],

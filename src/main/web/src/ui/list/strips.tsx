@@ -40,7 +40,7 @@ export function ConnectionAnnouncer(): JSX.Element {
   const isLive = useParley().connection.value.state === 'live';
   const isOffline = useConnectionTrouble() === 'offline';
   const said = useRef('');
-  if (isOffline) said.current = t('strip.offline.spoken');
+  if (isOffline) said.current = t('strip.offline');
   else if (isLive && said.current) said.current = t('strip.online.spoken');
   return (
     <p class="visually-hidden" aria-live="polite">
