@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { member, pick, pressInDetails, pressInSheet } from '../screens/details.mjs';
+import { adaLeft } from '../screens/links.mjs';
 import { chat, details, inNetwork, press, see, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -31,6 +32,18 @@ test('the details of a group end in one red row, and "More" has the other action
     assert.deepEqual(await page.locator('.details .row.alarm').allInnerTexts(), ['Leave group']);
     assert.deepEqual(more.slice(1), ['Archive', 'Delete chat', 'Remove from the server…']);
     assert.ok(!more.some(item => rows.includes(item)));
+  }));
+
+test('an admin is asked to remove a member who is no longer in the network', () =>
+  visit('', { phone: true }, async page => {
+    await steps(
+      adaLeft,
+      chat('Harbour crew'),
+      see(/Ada.* is no longer in this network/),
+      press('Remove from group'),
+    )(page);
+    await page.locator('.request-bar').waitFor({ state: 'detached' });
+    assert.equal((await callsOf(page, 'remove')).length, 1);
   }));
 
 test('blocking asks first, and then returns to the list', () =>

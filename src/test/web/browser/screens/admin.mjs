@@ -25,6 +25,6 @@ export default [
     'remove a person',
     steps(admin(), press(/Options for .Ada/), choose('Remove from network'), see('joined through them')),
   ],
-  ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add to network'), see('six flags'))],
+  ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add to network'), see('closed groups'))],
   ['shorter time', steps(admin(), page => page.getByLabel('Keep messages for').selectOption('30'), dialog)],
 ].map(([name, steps]) => [name, '#operator', steps]);

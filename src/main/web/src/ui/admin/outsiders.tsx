@@ -69,7 +69,7 @@ function OutsiderRow({
       <Confirm
         title={t('outsiders.add.title', { name })}
         picture={<FlagRow address={person.address} />}
-        text={t('outsiders.add.text')}
+        text={t('outsiders.add.text') + (standing === 'former' ? ` ${t('outsiders.add.groups')}` : '')}
         action={t('outsiders.add.go')}
         onConfirm={() => change(admin.add([person.address]), t('outsiders.added', { name }))}
         onClose={close}

@@ -20,7 +20,8 @@ import { Log, showNewest } from './log';
 import { isRequest, RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
 
-const NewAccountPrompt = lazy(async () => (await import('../lost/new-account')).NewAccountPrompt);
+const NewAccountPrompt = lazy(async () => (await import('../lost/prompts')).NewAccountPrompt);
+const DepartedPrompt = lazy(async () => (await import('../lost/prompts')).DepartedPrompt);
 const CarryOnStrip = lazy(async () => (await import('./carry-on')).CarryOnStrip);
 const PinBar = lazy(async () => (await import('../pins/pin-bar')).PinBar);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
@@ -43,9 +44,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />
-          {(chat.conversation.value.newAccount || chat.replacements.value.length > 0) && (
-            <NewAccountPrompt chat={chat} />
-          )}
+          <Prompts chat={chat} />
           {isRequest(parley, chat.id) ? (
             <RequestBar chat={chat} />
           ) : (
@@ -60,6 +59,18 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
 
 /** A component of its own, so that a change of the pins does not render the whole chat. */
 const Pins = ({ chat }: { chat: Chat }) => chat.pins.value.length > 0 && <PinBar chat={chat} />;
+
+/** One at a time. Its key gives each its own guard against a click that was meant for the one before. */
+function Prompts({ chat }: { chat: Chat }): JSX.Element | null {
+  const parley = useParley();
+  const { newAccount, role, listed } = chat.conversation.value;
+  const change = newAccount ?? chat.replacements.value[0];
+  if (change) return <NewAccountPrompt key={change.before.address + change.now?.address} chat={chat} change={change} />;
+  if (role !== 'admin' || listed || isOutside(parley) || isRequest(parley, chat.id)) return null;
+  // A lost account stays in the group until a new one takes its place.
+  const gone = chat.members.value.find(({ person, can }) => person.outside && !person.replaced && can.remove)?.person;
+  return gone ? <DepartedPrompt key={gone.address} chat={chat} person={gone} /> : null;
+}
 
 const closeSearch = (): void => void (searchedChat.value = null);
 

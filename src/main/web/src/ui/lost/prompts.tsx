@@ -1,0 +1,79 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { Chat, NewAccount, Person } from '../../model';
+import { Button } from '../components/button';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useClickGuard } from '../shared/click-guard';
+import { useParley } from '../shared/context';
+import { describeConfirmation } from '../shared/descriptions';
+import { nameOf } from '../shared/person';
+import { replace } from '../shared/route';
+import { t } from '../shared/texts';
+
+/** Says that somebody has a new account, and who vouches for it. Nothing changes before the user agrees. */
+export function NewAccountPrompt({ chat, change }: { chat: Chat; change: NewAccount }): JSX.Element {
+  const { lostDevice, me, open } = useParley();
+  const { before, confirmedBy } = change;
+  const now = change.now && (!change.now.outside || change.now.replaced) ? change.now : undefined;
+  const isDialog = chat.conversation.value.kind === 'dialog';
+  const name = nameOf(before);
+  if (!now) return <Prompt text={t('newAccount.unclear', { name })} />;
+  const agree = async (): Promise<void> => {
+    if (!isDialog) return lostDevice.replaceIn(chat.id, { ...change, now });
+    const id = await lostDevice.accept({ ...change, now });
+    if (id === chat.id) await open(id);
+    else replace({ at: 'chat', chat: id });
+  };
+  return (
+    <Prompt
+      text={`${t('they.newAccount', { author: name })} ${describeConfirmation(confirmedBy, me.value?.address)}`}
+      action={{ label: t(isDialog ? 'newAccount.accept' : 'newAccount.replace'), run: agree }}
+    >
+      {now.name && now.name !== before.name && `${t('newAccount.named', { name: nameOf(now) })} `}
+      {t(isDialog ? 'newAccount.dialog' : 'newAccount.group', { name })}
+    </Prompt>
+  );
+}
+
+/** Tells an admin that the group still lists somebody who is out of the network. */
+export function DepartedPrompt({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
+  const { groups } = useParley();
+  return (
+    <Prompt
+      text={t('departed', { name: nameOf(person) })}
+      action={{ label: t('departed.remove'), run: () => groups.remove(chat.id, person.address) }}
+    >
+      {t('departed.text')}
+    </Prompt>
+  );
+}
+
+interface Props {
+  text: string;
+  action?: { readonly label: string; run(): Promise<void> };
+  /** The small print. */
+  children?: ComponentChildren;
+}
+
+function Prompt({ text, action, children }: Props): JSX.Element {
+  const { busy, problem, run } = useAction();
+  const clickable = useClickGuard();
+  const agree = (): void => {
+    // The button is about to disappear.
+    document.querySelector<HTMLElement>('.log')?.focus();
+    void run(action!.run);
+  };
+  return (
+    <div class="request-bar stack">
+      <div role="status">
+        <p>{text}</p>
+        {children && <small>{children}</small>}
+      </div>
+      <ErrorMessage of={problem} />
+      {action && (
+        <Button look="soft" disabled={busy || !clickable} onClick={agree}>
+          {action.label}
+        </Button>
+      )}
+    </div>
+  );
+}
