@@ -101,7 +101,7 @@ export default [
     'member who was removed',
     '',
     steps(adaLeft, details('Rowing club'), page =>
-      page.getByText('No longer in this network').scrollIntoViewIfNeeded(),
+      page.getByText('No longer in this network', { exact: true }).scrollIntoViewIfNeeded(),
     ),
   ],
   ['chat after a removal', '', steps(removed, chat('Rowing club'), see('not in this network'))],
