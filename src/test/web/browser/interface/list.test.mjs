@@ -160,7 +160,7 @@ test('a lost connection is announced once, however often the page tries again', 
     for (const state of ['connecting', 'offline', 'live']) await connect(state);
     await strip.waitFor({ state: 'detached' });
 
-    assert.deepEqual(await page.evaluate(() => window.said), ['Can’t reach the server.', 'Connected again.']);
+    assert.deepEqual(await page.evaluate(() => window.said), ['Can’t reach the server.', 'The connection is back.']);
   }));
 
 test('the reminder to save the recovery words can be put off, and leads to them', () =>
