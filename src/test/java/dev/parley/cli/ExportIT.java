@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.node.DataCommands.digests;
 import static dev.parley.cli.node.DataCommands.succeeds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.parley.Programs;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.Parley;
+import dev.parley.node.TestNetwork;
 import dev.parley.node.export.SampleRecords;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -22,10 +27,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Export, import and backup in processes that are killed, or that root runs. */
 @Tag("slow")
+@ExtendWith(VertxExtension.class)
 class ExportIT {
 
   private static final int RECORDS = 4_000;
@@ -83,6 +90,26 @@ class ExportIT {
     assertThat(
             new Shell().run("import", "--data=" + directory.resolve("cut"), "--from=" + part).err())
         .contains("truncated");
+  }
+
+  /** The node's process reads files of its database for a backup, which ends its locks on them. */
+  @Test
+  void import_and_compact_find_a_running_node_after_it_has_made_a_backup(Vertx vertx)
+      throws Exception {
+    Path data = directory.resolve("running");
+    Parley node = await(Parley.create(vertx, TestNetwork.options(data)));
+    try {
+      succeeds("backup", data, "--to", directory.resolve("backups-of-running"));
+
+      assertThat(inOwnProcess("import", "--data=" + data, "--from=" + file)).contains("refused=0");
+      assertThat(inOwnProcess("compact", "--data=" + data)).contains("freed ");
+    } finally {
+      await(node.close());
+    }
+  }
+
+  private static String inOwnProcess(String... words) throws Exception {
+    return Programs.run(Jar.process(directory, Map.of(), words));
   }
 
   @Test

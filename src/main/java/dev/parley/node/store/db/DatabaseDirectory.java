@@ -28,7 +28,7 @@ public final class DatabaseDirectory {
   /** Whether any process has the database open for writing. */
   public static boolean isInUse(Path directory) {
     try {
-      return HighWaterMark.isLocked(directory);
+      return HighWaterMark.isOpenHere(directory) || DatabaseLock.isHeldElsewhere(directory);
     } catch (IOException e) {
       throw new StoreException("cannot read the directory " + directory + ": " + e, e);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -26,6 +27,18 @@ record DatabaseLock(FileChannel channel) {
       return new DatabaseLock(channel);
     } catch (IOException e) {
       throw new StoreException("cannot lock " + file + ": " + e, e);
+    }
+  }
+
+  /**
+   * Whether another process has the lock. Don't ask while this process has the database open: a
+   * process loses its lock on a file when it closes any channel to that file.
+   */
+  static boolean isHeldElsewhere(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory.resolve(FILE))) {
+      return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+    } catch (NoSuchFileException e) {
+      return false;
     }
   }
 

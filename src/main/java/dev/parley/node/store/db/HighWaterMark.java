@@ -85,18 +85,6 @@ public final class HighWaterMark implements AutoCloseable {
     }
   }
 
-  /** Whether this process or another one has the database open for writing. */
-  static boolean isLocked(Path directory) throws IOException {
-    if (!exists(directory)) {
-      return false;
-    }
-    try (FileChannel channel = FileChannel.open(directory.resolve(FILE))) {
-      return channel.tryLock(0, Long.MAX_VALUE, true) == null;
-    } catch (OverlappingFileLockException e) {
-      return true;
-    }
-  }
-
   /** Whether a database was opened for writing here. */
   static boolean exists(Path directory) {
     return Files.exists(directory.resolve(FILE));
