@@ -1,41 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # The variables are those of `run`, which sources this file.
 # Runs the commands of the page "Bad days" as they stand. After each event, Ada's phone must go on chatting.
 
-docs=src/main/resources/docs/run
-
-# block PAGE HEADING [NUMBER]: prints a block of code below a heading.
-block() {
-  awk -v heading="$2" -v wanted="${3:-1}" '
-    /^```/ { if (inside = !inside) number++; next }
-    !inside && /^#/ { sub(/^#+ /, ""); found = $0 == heading; number = 0 }
-    inside && found && number == wanted' "$docs/$1.md" | grep . || fail "$1.md has no code below: $2"
-}
-
-# follow MACHINE COMMANDS [ANSWER…]: enters each line. Each gets the answers, and all that they show stays on the screen.
-follow() {
-  local line
-  [[ $2 ]] || fail "there are no commands"
-  : >"$work/screens"
-  while read -r -u 3 line; do
-    # Doctor exits with 1 as long as it has a warning.
-    enter "$1" "$line" "${@:3}" || [[ $line == *doctor ]] || fail "on $1: $line"
-    cat "$work/screen" >>"$work/screens"
-  done 3<<<"$2"
-  mv "$work/screens" "$work/screen"
-  ((steps <= 5)) || fail "this took more than five commands"
-  steps=0
-}
-
-doctor_says() {
-  on server 'parley doctor' | tee "$work/screen" || true
-  tr -s ' \n' ' ' <"$work/screen" | grep -- "$1" >/dev/null
-}
-
-replace_machine() {
-  destroy "$1"
-  new_machine "$1"
-}
-
 write_restic_settings() {
   block data 'A copy elsewhere' | sed 's|sftp:.*|/srv/elsewhere|' >"$work/server/root/restic.env"
 }

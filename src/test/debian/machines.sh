@@ -18,7 +18,7 @@ at() {
 # on MACHINE COMMAND: runs a shell command as root in a booted machine.
 on() {
   nsenter --all --target "${init[$1]}" env -i HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=teletype \
-    PATH=/usr/sbin:/usr/bin:/sbin:/bin sh -c "cd /root && $2"
+    PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c "cd /root && $2"
 }
 
 # daemon NAME COMMAND: starts a program in the internet.
@@ -93,14 +93,14 @@ remove_dns_record() {
   at internet curl -fsS -d "{\"host\": \"$1.\"}" http://127.0.0.1:8055/clear-a
 }
 
-# A minimal Debian, in the directory $base. It is downloaded once.
+# A minimal Debian with the packages in $tools, in the directory $base. It is downloaded once.
 make_base() {
-  base=${XDG_CACHE_HOME:-$HOME/.cache}/parley-debian/${SUITE:-bookworm}
+  base=${XDG_CACHE_HOME:-$HOME/.cache}/parley-debian/${SUITE:-bookworm}${tools:+,$tools}
   if [[ ! -x $base/usr/bin/sudo ]]; then
     rm -rf --one-file-system "$base" "$base.new"
     mkdir -p "$base.new"
-    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,ca-certificates,sudo,restic,cron \
-      "${base##*/}" "$base.new" >/dev/null
+    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,ca-certificates,sudo,restic,cron${tools:+",$tools"} \
+      "${SUITE:-bookworm}" "$base.new" >/dev/null
     mv "$base.new" "$base"
   fi
 }
