@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 record Audience(
     Hash chat,
-    SortedSet<Address> readers,
+    NavigableSet<Address> readers,
     boolean hasStrangers,
     Set<Address> admins,
     List<Hash> removals,
@@ -51,7 +51,7 @@ record Audience(
    */
   static Audience ofDialog(
       Address one, Address other, Map<Address, Bytes> publicKeys, Roster roster) {
-    SortedSet<Address> users = new TreeSet<>(List.of(one, other));
+    NavigableSet<Address> users = new TreeSet<>(List.of(one, other));
     Hash state = null;
     if (publicKeys.keySet().containsAll(users)) {
       ByteWriter input = ByteWriter.inDomain(STATE).u8(0);
@@ -73,7 +73,7 @@ record Audience(
   }
 
   static Audience ofGroup(Hash chat, List<MemberOp> ops, GroupState group, Roster roster) {
-    SortedSet<Address> readers = new TreeSet<>(group.withoutNode().users().keySet());
+    NavigableSet<Address> readers = new TreeSet<>(group.withoutNode().users().keySet());
     readers.removeIf(user -> !group.membership(user).isMember());
     List<Address> strangers =
         group.group().isListed()

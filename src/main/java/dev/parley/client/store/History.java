@@ -234,11 +234,11 @@ public final class History {
               .flatMap(stamp -> rows.withStamp(chat, stamp).stream())
               .filter(row -> settings.isDeleted(with, row.posted().hlc(), row.posted().author()))
               .forEach(this::removeWithChanges);
-          for (List<StoredMessage> some;
-              !(some = rows.list(chat, Kind.CHANGE, Position.START, end, true, BATCH))
-                  .isEmpty(); ) {
+          List<StoredMessage> some;
+          do {
+            some = rows.list(chat, Kind.CHANGE, Position.START, end, true, BATCH);
             some.forEach(this::removeWithChanges);
-          }
+          } while (!some.isEmpty());
         });
   }
 

@@ -79,8 +79,7 @@ final class MessageChooser {
     } else {
       ahead = chat.entries().descendingSet();
     }
-    Optional<ChatMessage> next =
-        ahead.stream().filter(entry -> isChoosable(chat, entry)).findFirst();
+    Optional<ChatMessage> next = ahead.stream().filter(MessageChooser::isChoosable).findFirst();
     if (next.isPresent()) {
       pane.choose(next.get());
     } else if (isUp && chat.hasEarlier()) {
@@ -91,7 +90,7 @@ final class MessageChooser {
     }
   }
 
-  private static boolean isChoosable(Chat chat, ChatMessage entry) {
+  private static boolean isChoosable(ChatMessage entry) {
     return !entry.isPending()
         && !(entry.content() instanceof Content.Timer)
         && !entry.isUndecrypted();
@@ -132,7 +131,7 @@ final class MessageChooser {
           // The user may have gone on while earlier messages were loaded.
           if (pane.isChoosing && reply.id().equals(pane.chosen)) {
             found
-                .filter(entry -> isChoosable(chat, entry))
+                .filter(MessageChooser::isChoosable)
                 .ifPresentOrElse(
                     pane::choose, () -> model.notice = "The original message was not found.");
           }
