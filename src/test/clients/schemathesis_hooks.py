@@ -1,6 +1,7 @@
-"""Accepts the refusal of a field that has a rule which the schemas in openapi.json do not express."""
+"""Accepts the answers that follow a rule which openapi.json states in words, and not in a schema."""
 
 import schemathesis
+from schemathesis.core.failures import AcceptedNegativeData
 from schemathesis.openapi.checks import RejectedPositiveData
 
 FIELDS = {
@@ -13,12 +14,25 @@ FIELDS = {
     "endpoint",  # Which URLs are allowed depends on the node's settings.
     "chat_id",  # A chat to compare has either that or `peer`.
     "blob",  # 8192 and 8193 bytes have the same length in Base64.
+    "erases",  # A message has at most one of `to`, `erases` and `until`.
+    "until",
+    "body",  # The lists of a request have a common limit.
 }
 
 
 @schemathesis.hook
 def filter_failure(context, failure, case, response):
+    if isinstance(failure, AcceptedNegativeData):
+        return not (response.status_code == 413 or rejects_each_record(case, response))
     if not isinstance(failure, RejectedPositiveData) or response.status_code != 400:
         return True
     refused = {error["field"].split(".")[-1] for error in response.json().get("errors", [])}
     return not (refused and refused <= FIELDS)
+
+
+def rejects_each_record(case, response):
+    """`POST /records` answers 200, with a result for each record."""
+    if case.operation.path != "/records" or response.status_code != 200:
+        return False
+    results = response.json()["results"]
+    return bool(results) and all(result["status"] == "rejected" for result in results)
