@@ -14,9 +14,14 @@ FIELDS = {
     "endpoint",  # Which URLs are allowed depends on the node's settings.
     "chat_id",  # A chat to compare has either that or `peer`.
     "blob",  # 8192 and 8193 bytes have the same length in Base64.
-    "erases",  # A message has at most one of `to`, `erases` and `until`.
-    "until",
-    "body",  # The lists of a request have a common limit.
+}
+
+# The fields that have such a rule only where the path ends like this.
+FIELDS_BY_PATH = {
+    # A message has at most one of `to`, `erases` and `until`.
+    ("/messages", "/control"): {"erases", "until"},
+    # The lists of a request have a common limit.
+    ("/records", "/records/missing"): {"body"},
 }
 
 
@@ -27,7 +32,8 @@ def filter_failure(context, failure, case, response):
     if not isinstance(failure, RejectedPositiveData) or response.status_code != 400:
         return True
     refused = {error["field"].split(".")[-1] for error in response.json().get("errors", [])}
-    return not (refused and refused <= FIELDS)
+    here = (fields for ends, fields in FIELDS_BY_PATH.items() if case.operation.path.endswith(ends))
+    return not (refused and refused <= FIELDS.union(*here))
 
 
 def rejects_each_record(case, response):
