@@ -42,6 +42,16 @@ const QUESTIONS: Record<string, string> = {
   'how to upgrade to a new version': 'run/upgrade',
   'ban a user': 'run/private#remove-a-person-delete-a-user',
   'maven dependency for java client': 'build/java-client#add-the-dependencies',
+  'how do I send a voice message': 'start/client#voice-messages',
+  'search old messages': 'start/client#search-and-export',
+  'can I edit a message after sending?': 'start/client#reply-react-edit-and-forward',
+  'change my display name and photo': 'start/account#change-your-name-or-photo',
+  'automatic backup every night': 'run/data',
+  'how much RAM do I need, is a raspberry pi enough': 'run/install#on-a-raspberry-pi',
+  "service won't start after reboot where are the logs": 'run/problems#the-node-does-not-start',
+  'make someone else admin': 'run/private#make-somebody-an-admin',
+  'java bot reply to command example': 'build/bots#reply-to-messages',
+  'API 429 too many requests rate limit': 'build/errors#the-node-is-busy-or-has-a-problem',
 };
 
 const node = await new Node('local').start();
