@@ -143,8 +143,9 @@ public final class BackupSchedule {
   private void findNewest() {
     newest = null;
     if (Files.isDirectory(options.directory())) {
+      String node = job.peerId();
       job.target()
-          .newest(manifest -> !manifest.isInterim() && manifest.node().equals(job.peerId()))
+          .newest(manifest -> !manifest.isInterim() && manifest.node().equals(node))
           .ifPresent(
               backup -> newest = new RegularBackup(backup.folder(), backup.manifest().time()));
     }
