@@ -67,7 +67,8 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
       throw wrongUsage(e.getMessage(), e);
     } catch (UnreachableException e) {
       throw new Failure(
-          e.getMessage() + " (if it is not just starting, read its log: sudo journalctl -u parley)",
+          e.getMessage()
+              + " (if it is not just starting, read the log on its server: sudo journalctl -u parley)",
           e);
     } catch (ApiException e) {
       throw OperatorKeyFile.explain(e, key, url);
