@@ -305,7 +305,6 @@ final class ApiFactory {
             node,
             options.access(),
             clock,
-            options.limits().bodyBytes(),
             options.showPeers(),
             options.otherNodes(),
             siblings,

@@ -16,6 +16,7 @@ import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
@@ -34,7 +35,6 @@ public final class NodeApi {
   private final NodeDescription node;
   private final Access access;
   private final InstantSource clock;
-  private final int bodyBytes;
   private final Authenticator authenticator;
   private final Predicate<Credentials> isOperator;
   private final boolean showPeers;
@@ -51,7 +51,6 @@ public final class NodeApi {
   private JsonWriter answerWithoutPeers;
 
   /**
-   * @param bodyBytes the limit of request bodies
    * @param showPeers whether everybody may see the peers' identities, and not only operators
    * @param others where clients may go on; a private node names none here
    */
@@ -59,7 +58,6 @@ public final class NodeApi {
       NodeDescription node,
       Access access,
       InstantSource clock,
-      int bodyBytes,
       boolean showPeers,
       List<OtherNode> others,
       Siblings siblings,
@@ -70,7 +68,6 @@ public final class NodeApi {
     this.node = node;
     this.access = access;
     this.clock = clock;
-    this.bodyBytes = bodyBytes;
     this.showPeers = showPeers;
     this.others = others;
     this.siblings = siblings;
@@ -182,7 +179,7 @@ public final class NodeApi {
     json.field("control_bytes", Limits.CONTROL_BYTES);
     json.field("title_bytes", Limits.TITLE_BYTES);
     json.field("blob_bytes", Limits.BLOB_BYTES);
-    json.field("body_bytes", bodyBytes);
+    json.field("body_bytes", HttpLimits.BODY_BYTES);
     json.field("ops", OpsBody.MAX_OPS);
     json.field("page", QueryParameters.MAX_PAGE);
     return json.field("request_window_ms", Limits.REQUEST_WINDOW_MS);

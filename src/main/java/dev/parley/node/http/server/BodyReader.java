@@ -30,12 +30,10 @@ public final class BodyReader {
   private static final int MAX_HAND_BACK_BYTES = 512 * 1024;
 
   private final Vertx vertx;
-  private final int maxJsonBytes;
   private final long timeoutMs;
 
   BodyReader(Vertx vertx, HttpLimits limits) {
     this.vertx = vertx;
-    this.maxJsonBytes = limits.bodyBytes();
     this.timeoutMs = limits.request().toMillis();
   }
 
@@ -44,7 +42,7 @@ public final class BodyReader {
     if (endpoint == Endpoint.HAND_BACK) {
       return MAX_HAND_BACK_BYTES;
     }
-    return endpoint.takesBytes() ? Pieces.PIECE_BYTES : maxJsonBytes;
+    return endpoint.takesBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
   }
 
   /** The declared length of the body, or the limit if it comes in chunks. */

@@ -5,7 +5,6 @@ import java.time.Duration;
 /**
  * Limits of the HTTP server, for all event loops together. Immutable.
  *
- * @param bodyBytes maximum size of a request body, 256 KiB; above it 413
  * @param memoryBytes memory for requests and responses, from a body's first byte until the client
  *     has the response, a fifth of the heap; above it requests wait for up to 5 s, then 503
  * @param inFlight complete requests without a response, 2 400; above it 503
@@ -20,7 +19,6 @@ import java.time.Duration;
  * @param request time that a request may take to arrive, 10 s; then 408
  */
 public record HttpLimits(
-    int bodyBytes,
     long memoryBytes,
     int inFlight,
     int connections,
@@ -31,6 +29,9 @@ public record HttpLimits(
     Duration idle,
     Duration request) {
 
+  /** The maximum size of a JSON body in a request; above it 413. */
+  public static final int BODY_BYTES = 256 * 1024;
+
   /** Heap that an idle connection takes, also one with an event stream. */
   public static final int CONNECTION_BYTES = 6 * 1024;
 
@@ -40,7 +41,7 @@ public record HttpLimits(
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
   public HttpLimits {
-    positive(bodyBytes, "bodyBytes");
+
     positive(memoryBytes, "memoryBytes");
     positive(inFlight, "inFlight");
     positive(connections, "connections");
@@ -54,7 +55,6 @@ public record HttpLimits(
 
   public static HttpLimits defaults() {
     return new HttpLimits(
-        256 * 1024,
         HEAP / 5,
         2_400,
         (int) Math.min(20_000, HEAP / 5 / CONNECTION_BYTES),
@@ -66,23 +66,8 @@ public record HttpLimits(
         Duration.ofSeconds(10));
   }
 
-  public HttpLimits withBodyBytes(int bodyBytes) {
-    return new HttpLimits(
-        bodyBytes,
-        memoryBytes,
-        inFlight,
-        connections,
-        connectionsPerIp,
-        headerBytes,
-        uriBytes,
-        backlog,
-        idle,
-        request);
-  }
-
   public HttpLimits withInFlight(int inFlight) {
     return new HttpLimits(
-        bodyBytes,
         memoryBytes,
         inFlight,
         connections,
@@ -96,7 +81,6 @@ public record HttpLimits(
 
   public HttpLimits withMemoryBytes(long memoryBytes) {
     return new HttpLimits(
-        bodyBytes,
         memoryBytes,
         inFlight,
         connections,
@@ -110,7 +94,6 @@ public record HttpLimits(
 
   public HttpLimits withConnections(int connections, int connectionsPerIp) {
     return new HttpLimits(
-        bodyBytes,
         memoryBytes,
         inFlight,
         connections,
@@ -124,7 +107,6 @@ public record HttpLimits(
 
   public HttpLimits withTimes(Duration idle, Duration request) {
     return new HttpLimits(
-        bodyBytes,
         memoryBytes,
         inFlight,
         connections,

@@ -48,7 +48,6 @@ public final class ResponseWriter {
 
   private final Vertx vertx;
   private final Cors cors;
-  private final int drainBytes;
   private final long idleMs;
   private final InstantSource clock;
   private long dateSecond = -1;
@@ -58,7 +57,6 @@ public final class ResponseWriter {
     this.vertx = vertx;
     this.cors = cors;
     // The longest unread body for which a connection is kept.
-    this.drainBytes = limits.bodyBytes();
     this.idleMs = limits.idle().toMillis();
     this.clock = clock;
   }
@@ -217,7 +215,7 @@ public final class ResponseWriter {
       return false;
     }
     return request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
-        || BodyReader.declaredLength(request) > drainBytes;
+        || BodyReader.declaredLength(request) > HttpLimits.BODY_BYTES;
   }
 
   private void closeLater(HttpServerRequest request) {

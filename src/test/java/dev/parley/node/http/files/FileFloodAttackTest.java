@@ -10,7 +10,6 @@ import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.db.StoreOptions;
@@ -66,9 +65,7 @@ class FileFloodAttackTest {
   @Test
   void pieces_count_for_the_ip_address_and_leave_the_user_s_tokens_to_texts() {
     HttpOptions options =
-        TestNode.options()
-            .withRates(new RateLimit(1, 2), new RateLimit(1, 1_000))
-            .withLimits(HttpLimits.defaults().withBodyBytes(1_024));
+        TestNode.options().withRates(new RateLimit(1, 2), new RateLimit(1, 1_000));
     try (TestNode node = TestNode.withStore(directory, options)) {
       FileUser mallory = new FileUser(node);
       SampleFile file = mallory.file(SampleFile.THREE_PIECES);
