@@ -18,8 +18,8 @@ FIELDS = {
 
 # The fields that have such a rule only where the path ends like this.
 FIELDS_BY_PATH = {
-    # A message has at most one of `to`, `erases` and `until`.
-    ("/messages", "/control"): {"erases", "until"},
+    # A message has at most one of `to`, `erases` and `until`, and its lists have an order.
+    ("/messages", "/control"): {"to", "erases", "until"},
     # The lists of a request have a common limit.
     ("/records", "/records/missing"): {"body"},
 }
