@@ -391,7 +391,10 @@ public final class Chat {
         hlc,
         letter.text != null,
         true,
-        letter.content,
+        // The time of a text begins to run when it is sent.
+        letter.content instanceof Content.Text text
+            ? text.withTimer(Duration.ZERO)
+            : letter.content,
         letter.writtenMs,
         null);
   }

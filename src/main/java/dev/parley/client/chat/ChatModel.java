@@ -295,7 +295,7 @@ public final class ChatModel {
    * program; false if too many wait.
    */
   public boolean send(Chat chat, Outgoing message) {
-    return outbox.add(chat, message, message.content());
+    return outbox.add(chat, message, message.content().withTimer(chat.timer()));
   }
 
   /** The number of messages and changes that wait to be sent. */

@@ -95,24 +95,27 @@ final class ChatWriter {
   /**
    * Sends a text that an earlier program may have begun to send.
    *
-   * @param signed the text of the earlier attempts, if there were any
+   * @param written the text as it was written, or as the earlier attempts have signed it
    * @return null if the first attempt has arrived
    */
-  Sent resume(Recipient to, Content.Text signed, Outgoing message, Attempts attempts) {
+  Sent resume(Recipient to, Content.Text written, Outgoing message, Attempts attempts) {
     if (attempts.first == null) {
-      return send(to, message, attempts);
+      return sendWithFiles(to, message.content().withTimer(written.timer()), message, attempts);
     }
     Hash first = attempts.first.id(self);
     if (history.has(to.chat(self), first) || await(client.plain().isStored(first))) {
       ChatReader.tryToFetch(() -> reader.find(to, first));
       return null;
     }
-    return send(to, signed, message, attempts);
+    return send(to, written, message, attempts);
   }
 
   /** Sends a text, after its files. */
   Sent send(Recipient to, Outgoing message, Attempts attempts) {
-    Content.Text text = message.content();
+    return sendWithFiles(to, message.content(), message, attempts);
+  }
+
+  private Sent sendWithFiles(Recipient to, Content.Text text, Outgoing message, Attempts attempts) {
     if (!message.files().isEmpty()) {
       return await(
           files.send(
@@ -157,10 +160,13 @@ final class ChatWriter {
     }
   }
 
-  /** Sends a text with the chat's timer, and with the id of the user's previous one. */
+  /**
+   * Sends a text with a timer, and with the id of the user's previous one. A text that was written
+   * to disappear keeps its timer, even if the chat has none by now.
+   */
   private Sent attempt(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     Repeats.Attempt earlier = attempts.first;
-    Duration known = to instanceof Recipient.Group && how.isEncrypted() ? null : currentTimer(to);
+    Duration known = knownTimer(to, text, how);
     Function<Duration, Draft> compose =
         ofGroup -> draft(to, text.withTimer(known == null ? ofGroup : known), earlier);
     Consumer<Message> note =
@@ -173,6 +179,14 @@ final class ChatWriter {
                     to, compose, new Delivery(how.concern(), 0, false, note.andThen(onSigned)))
                 : client.sendUnencrypted(
                     to, compose.apply(known), how.concern(), note.andThen(onSigned)));
+  }
+
+  /** Null if it is to be the timer of the group's ops that the text is encrypted for. */
+  private Duration knownTimer(Recipient to, Content.Text text, Outgoing how) {
+    if (!text.timer().isZero()) {
+      return text.timer();
+    }
+    return to instanceof Recipient.Group && how.isEncrypted() ? null : currentTimer(to);
   }
 
   /**

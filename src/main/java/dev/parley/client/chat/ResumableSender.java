@@ -51,9 +51,10 @@ public final class ResumableSender {
         };
     JsonObject earlier = OutboxStore.parse(journal.read());
     attempts.first = OutboxStore.firstOf(earlier);
-    Content.Text signed = earlier.isEmpty() ? null : (Content.Text) OutboxStore.contentOf(earlier);
+    Content.Text written =
+        earlier.isEmpty() ? message.content() : (Content.Text) OutboxStore.contentOf(earlier);
     Procedures procedures = client.encrypted().plain().procedures();
-    await(procedures.spawn(() -> client.writer().resume(to, signed, message, attempts)));
+    await(procedures.spawn(() -> client.writer().resume(to, written, message, attempts)));
     return attempts.first.id(client.address());
   }
 

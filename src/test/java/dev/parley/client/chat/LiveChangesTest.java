@@ -147,6 +147,27 @@ class LiveChangesTest {
   }
 
   @Test
+  void a_text_that_was_written_under_a_timer_disappears_although_the_timer_is_off_by_now() {
+    Recipient crew = bob.createsGroup(alice);
+    await(bob.chat.setTimer(crew, Duration.ofHours(1)));
+    open(crew);
+
+    thread.execute(
+        () -> {
+          // The model's thread is busy, so it does not hear of this.
+          await(bob.chat.setTimer(crew, Duration.ZERO));
+          model.send(chat, Outgoing.of("secret"));
+        });
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(bob.reads(crew))
+                    .extracting(message -> ((Content.Text) message.content()).timer())
+                    .containsExactly(Duration.ofHours(1)));
+  }
+
+  @Test
   void a_message_disappears_with_its_quote() {
     Hash id =
         bob.sends(alice.dialog, Content.Text.of("soon gone").withTimer(Duration.ofMinutes(5)));
