@@ -17,7 +17,7 @@ export class Device {
   readonly name: string;
   /** The round in which it was set up. */
   readonly round: number;
-  /** The names of the texts that its user has read in earlier rounds. */
+  /** The ids of the messages that its user has read in earlier rounds. */
   readonly read = new Set<string>();
   /** The disk of the Java client. */
   readonly folder: string;

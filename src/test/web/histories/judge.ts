@@ -61,7 +61,7 @@ export async function endRound(world: World): Promise<void> {
   const { members, views } = await judge(world);
   world.tell('all devices show what they should');
   for (const { device, room } of views.filter(({ row }) => row?.unread)) await device.app.markRead(room.id);
-  for (const { device, texts } of views) for (const name of texts.keys()) device.read.add(name);
+  for (const { device, messages } of views) for (const { id } of messages) device.read.add(id);
   await world.rest();
   world.record.round++;
   members.forEach((people, room) => room.members.set(world.record.round, people));

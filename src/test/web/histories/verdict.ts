@@ -5,7 +5,7 @@ import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './deeds';
 import type { Device } from './device';
 import { type Excuse, possibleValues, Promised } from './promise';
-import type { Deed, Person, Room, Text } from './record';
+import type { Change, Deed, Person, Room, Text } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
@@ -47,6 +47,9 @@ function checkStanding(device: Device, { findings }: Verdict): void {
   const what = `it is ${connection}, with the problems ${JSON.stringify(problems)}`;
   findings.push({ kind: 'stuck', device, what: person.isOut ? `its user was removed, but ${what}` : what });
 }
+
+/** In previews and quotes, the page shows a poll with a symbol, and without its options. */
+const questionOrText = (text: string): string => text.replace(/^📊 |\s1\. .*/gsu, '');
 
 class RoomVerdict {
   private readonly views: View[];
@@ -165,7 +168,8 @@ class RoomVerdict {
     }
     if (text.isPoll !== Boolean(message.voters?.length)) differs(text.isPoll ? 'is no poll' : 'is a poll');
     const isQuoted = text.replyTo && view.texts.get(text.replyTo.name)?.some(isSent);
-    if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quote!.text.split(' ')[0] !== text.replyTo!.name))
+    const quotedName = quote && questionOrText(quote.text).split(' ')[0];
+    if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quotedName !== text.replyTo!.name))
       differs(`quotes ${JSON.stringify(quote)}`);
     const end = message.disappears ?? Infinity;
     if (end < world.clock.now() - MINUTE || (end === Infinity && (text.hadTimer || text.disappears !== Infinity)))
@@ -254,13 +258,18 @@ class RoomVerdict {
     const { row, messages, device } = view;
     if (!row) return;
     const { record } = this.world;
+    // A device whose join was lost joins again by itself, and its user's membership begins anew.
+    const mayBeRepeated = (change: Change) =>
+      change.device.person === change.person &&
+      record.losses.some(({ round, since }) => round === record.round && since.time <= (change.done?.time ?? Infinity));
     const isAfterJoin = (text: Text) =>
-      !this.room.changes.some(one => one.person === device.person && one.time > text.time - MINUTE);
+      !this.room.changes.some(
+        one => one.person === device.person && (one.time > text.time - MINUTE || mayBeRepeated(one)),
+      );
     const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
     const lastText = last && record.texts.get(nameIn(last) ?? '');
-    // Of a poll, the question is compared: the page's preview has a symbol in place of the options.
     const [shown, previewed] = [last, row.last].map(
-      one => one?.content.type === 'text' && one.content.text.replace(/^📊 |\s1\. .*/su, ''),
+      one => one?.content.type === 'text' && questionOrText(one.content.text),
     );
     const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
     if (shown !== previewed && (previewed || mustBePreviewed) && !(lastText && this.promised.hasDisappeared(lastText)))
@@ -274,11 +283,8 @@ class RoomVerdict {
     const news = this.texts.filter(text => text.round === record.round && text.device.person !== device.person);
     const least = news.filter(text => view.texts.has(text.name) && isAfterJoin(text)).length;
     const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
-    // A text of an earlier round is late if the nodes list it only since its author is back.
-    const late = this.texts.filter(
-      ({ name, round }) => round < record.round && view.texts.has(name) && !device.read.has(name),
-    );
-    const most = Math.min(lines.length, device.round === record.round ? Infinity : news.length + late.length);
+    // A line of an earlier round is new too, if the nodes list it only since its author is back.
+    const most = lines.filter(({ id }) => !device.read.has(id)).length;
     if ((row.unread < least && !row.unreadCapped) || row.unread > most)
       this.find('list', view, `it counts ${row.unread} unread texts, and not ${least} to ${most}`);
   }
