@@ -14,8 +14,10 @@ import (
 	"time"
 
 	peers "dev.parley/peers"
+	"github.com/libp2p/go-libp2p"
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	"lukechampine.com/blake3"
 )
 
@@ -23,7 +25,8 @@ func main() {
 	ctx := context.Background()
 	node, err := peer.AddrInfoFromString(os.Args[1])
 	check(err)
-	h, topic, err := peers.Join(ctx, *node)
+	// The default of five seconds is too short for a node that has just started on a busy machine.
+	h, topic, err := peers.Join(ctx, *node, libp2p.SwarmOpts(swarm.WithDialTimeoutLocal(time.Minute)))
 	check(err)
 	messages, err := topic.Subscribe()
 	check(err)

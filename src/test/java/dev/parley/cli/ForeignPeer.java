@@ -83,8 +83,7 @@ final class ForeignPeer implements AutoCloseable {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(language.command());
     command.add(node);
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    Process process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
     ForeignPeer peer = new ForeignPeer(language, process);
     Thread reader = new Thread(peer::read, language + " peer");
     reader.setDaemon(true);
