@@ -123,6 +123,11 @@ export class Chronicle {
     );
   }
 
+  /** Whether a node may have lost a change in this round. */
+  mayHaveLost({ done }: Change): boolean {
+    return this.losses.some(({ round, since }) => round === this.round && since.time <= (done?.time ?? Infinity));
+  }
+
   /** Whether a person must be in a chat when this round ends. Of changes at two nodes, either may win. */
   outcome(room: Room, person: Person): Standing {
     const changes = this.changesOf(room, person);
@@ -131,6 +136,9 @@ export class Chronicle {
     // A node that lacks a ban lets the person in, and the group's node removes her again.
     const mayBeBanned = room.changes.some(one => one.person === person && !one.isIn && one.device.person !== person);
     if (room.isListed && mayBeBanned && last.isIn && last.device.person === person) return 'either';
+    // At a node that has lost a leave, a join has nothing to do. The leave counts when it is handed back.
+    const leave = room.changes.findLast(one => one.person === person && one.round < this.round);
+    if (last.isIn && leave && !leave.isIn && this.mayHaveLost(leave)) return 'either';
     const isSure = last.done && (changes.length === 1 || this.wereAt(last.done.node, changes, last.done.time + 1));
     return isSure ? (last.isIn ? 'in' : 'out') : 'either';
   }

@@ -259,9 +259,7 @@ class RoomVerdict {
     if (!row) return;
     const { record } = this.world;
     // A device whose join was lost joins again by itself, and its user's membership begins anew.
-    const mayBeRepeated = (change: Change) =>
-      change.device.person === change.person &&
-      record.losses.some(({ round, since }) => round === record.round && since.time <= (change.done?.time ?? Infinity));
+    const mayBeRepeated = (change: Change) => change.device.person === change.person && record.mayHaveLost(change);
     const isAfterJoin = (text: Text) =>
       !this.room.changes.some(
         one => one.person === device.person && (one.time > text.time - MINUTE || mayBeRepeated(one)),
