@@ -95,8 +95,10 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
   const stolen = await secondDevice(dora);
   const asThief = await apiOf(dora, node);
 
-  await lockOut(dora);
+  await dora.lostDevice.lockOut();
 
+  assert.equal(rowOf(dora, before.id), undefined, 'the new key cannot write to a dialog of the old one');
+  await connected(dora);
   await until(() => isReplaced(stolen), 'that the stolen device says so');
   await assert.rejects(asThief.get(`/groups/${other}/messages`), { code: 'not_invited' });
   await assert.rejects(stolen.groups.create('group', 'Stolen', []));

@@ -350,6 +350,8 @@ export interface Conversation {
   readonly joinLost?: true;
   /** Set in a dialog until the user has accepted the peer's new account. */
   readonly newAccount?: NewAccount;
+  /** Set in a dialog of a replaced account: the dialog that shows it, and in which the user writes now. */
+  readonly continuedIn?: ChatId;
   /** In a group, a member whose new account waits for the user to add it. A later message ends this. */
   readonly returning?: Person;
   readonly last?: Line;

@@ -119,7 +119,8 @@ export class Device {
     }
     if (await this.db.needsUpgrade()) await (await import('./store/upgrade')).upgradeRows(this.store);
     if ('secrets' in stored.peek()!) await (await import('./store/one-secret')).keepOneSecret(this.store);
-    if (stored.peek()!.carryOver) await (await import('./features/succession/carry-over')).carryOver(this.store);
+    if (stored.peek()!.carryOver)
+      await (await import('./features/succession/carry-over')).carryOver(this.store, this.env);
     const account = stored.peek();
     // A write that finishes after the removal must not restore the user.
     if (!account || this.user.peek() || this.phase.peek() === 'removed') return;

@@ -5,7 +5,7 @@ import { until } from '../../wait.mjs';
 import { chatRow, press, sees, write } from '../user.mjs';
 import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
-let ada, dora;
+let ada, dora, oldPlace;
 
 test('the owner locks out the old account, and keeps her chat', async () => {
   const [a, b] = await network('a', 'b');
@@ -13,6 +13,7 @@ test('the owner locks out the old account, and keeps her chat', async () => {
   dora = await join(await inviteFriend(ada.page), 'Dora', { at: b });
   await write(dora.page, 'before');
   await chatRow(ada.page, 'before').waitFor();
+  oldPlace = await dora.page.evaluate(() => history.state);
 
   await press(dora.page, 'Settings');
   await press(dora.page, /^Devices/);
@@ -25,6 +26,15 @@ test('the owner locks out the old account, and keeps her chat', async () => {
   await write(dora.page, 'after');
   await sees(dora.page, 'after');
   assert.deepEqual(await texts(dora.page), ['before', 'after']);
+});
+
+test('a way back to the old chat leads to the new one', async () => {
+  await dora.page.evaluate(state => {
+    history.pushState(state, '');
+    dispatchEvent(new PopStateEvent('popstate'));
+  }, oldPlace);
+  await dora.page.waitForFunction(chat => history.state.route.chat !== chat, oldPlace.route.chat);
+  await sees(dora.page, 'after');
 });
 
 test('her contact at the other node is told, and goes on in the same row', async () => {

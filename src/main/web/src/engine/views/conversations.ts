@@ -136,6 +136,7 @@ export class Conversations {
     const earlier = this.earlierOf(id);
     const line = [chat, ...earlier].reduce<Line | undefined>((found, one) => found ?? this.lineOf(one), undefined);
     const newAccount = peer && this.newAccountOf(peer);
+    const continuedIn = this.successors.continuedIn(id).value;
     const returning = role === 'admin' && this.returningTo(chat);
     const muted = this.clock.isBefore(mutedUntil(chat));
     const typing = this.typing.in(id).value;
@@ -152,6 +153,7 @@ export class Conversations {
       ...(chat.handover === 'waiting' && { awaitsAdmin: true }),
       ...(chat.joinLost && { joinLost: true }),
       ...(newAccount && { newAccount }),
+      ...(continuedIn && { continuedIn }),
       ...(returning && { returning: this.people.at(returning).value }),
       ...(line && { last: line }),
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),

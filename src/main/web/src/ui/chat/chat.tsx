@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Chat } from '../../model';
 import { RefusedChange } from '../changes/refused';
 import { useLayer } from '../components/modal';
@@ -9,7 +9,7 @@ import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
 import { titleOf } from '../shared/person';
-import { route } from '../shared/route';
+import { replace, route } from '../shared/route';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
 import { columns } from '../shared/viewport';
@@ -32,7 +32,11 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
   const isUnderDetails = route.value.at === 'details' && columns.value < 3;
   const isSearching = searchedChat.value === chat.id && !isUnderDetails;
+  const { continuedIn } = chat.conversation.value;
   useEffect(() => closeSearch, []);
+  useLayoutEffect(() => {
+    if (continuedIn) replace({ at: 'chat', chat: continuedIn });
+  }, [continuedIn]);
   return (
     <section class="chat" aria-label={titleOf(chat.conversation.value)}>
       <Header chat={chat} isSearching={isSearching} />

@@ -1,6 +1,7 @@
 /** Changes this device from the user's old key to the new one, and keeps all else. */
 import type { Address, ChatId } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
+import type { Environment } from '../../base/environment';
 import { TEXT } from '../../protocol/content';
 import { nameOf, pictureOf } from '../../protocol/identity';
 import { dialogId } from '../../protocol/records';
@@ -12,6 +13,8 @@ import { expireSigned } from '../../store/signed';
 import type { Store } from '../../store/store';
 import { identityOf, newPerson } from '../../sync/people';
 import { secretOf, signingKey } from '../keys/words';
+import { continueDialogs } from './dialogs';
+import { Successors } from './successors';
 
 /** Stores the new key, once the node has let it in. The device then starts its user again. */
 export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
@@ -38,11 +41,15 @@ export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan
 }
 
 /** Makes the other documents follow the account. No user runs meanwhile, and each step can be repeated after a crash. */
-export function carryOver(store: Store): Promise<void> {
+export function carryOver(store: Store, env: Environment): Promise<void> {
   return store.tabs.exclusively('carry-over', async () => {
     const { tables, db } = store;
     const account = (await db.get('account', 'me'))?.value;
-    if (account?.carryOver) await follow(store, account.address, account.carryOver);
+    if (account?.carryOver) {
+      await follow(store, account.address, account.carryOver);
+      // Else the user could open a dialog of the old key, to which the new one cannot write.
+      await continueDialogs({ store, env }, new Successors({ store, self: account.address }));
+    }
     await tables.account.change('me', old => old && (old.carryOver ? { ...old, carryOver: undefined } : old));
   });
 }

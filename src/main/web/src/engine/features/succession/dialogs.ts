@@ -25,7 +25,7 @@ const continuing = (chat: Chat, old: Chat): Chat => ({
   }),
 });
 
-export async function continueDialogs(session: Session, successors: Successors): Promise<void> {
+export async function continueDialogs(session: Pick<Session, 'store' | 'env'>, successors: Successors): Promise<void> {
   const { chat } = session.store.tables;
   const edits = new Map<ChatId, Edit<'chat'>>();
   // Of several earlier dialogs, the newest one decides.

@@ -60,7 +60,7 @@ export class Successors {
   /** The key that a key has replaced. */
   readonly before = computedFor(address => this.replaced.value.find(old => this.of(old)?.next === address));
 
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: Pick<Session, 'self' | 'store'>) {}
 
   private get tables() {
     return this.session.store.tables;
