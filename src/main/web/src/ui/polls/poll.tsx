@@ -91,7 +91,7 @@ export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.
             aria-label={t('poll.votesFor', { count: counts[option] ?? 0, option: label })}
             onClick={showVoters}
           >
-            {counts[option] ?? 0}
+            {(counts[option] ?? 0).toLocaleString(locale.value)}
           </button>
           <i style={{ '--share': `${(100 * (counts[option] ?? 0)) / (people || 1)}%` }} />
         </div>
