@@ -20,6 +20,8 @@ FIELDS = {
 FIELDS_BY_PATH = {
     # A message has at most one of `to`, `erases` and `until`, and its lists have an order.
     ("/messages", "/control"): {"to", "erases", "until"},
+    # It may be missing only with `erases`.
+    ("/control",): {"control"},
     # The lists of a request have a common limit.
     ("/records", "/records/missing"): {"body"},
 }
