@@ -143,7 +143,7 @@ class DebianPackageTest {
         .hasSizeLessThan(15)
         .anyMatch(line -> line.contains("/usr/share/parley/all-settings.toml"));
     assertThat(root.resolve("usr/share/parley/all-settings.toml"))
-        .hasSameTextualContentAs(NodeConfig.DEFAULT_FILE);
+        .hasSameBinaryContentAs(NodeConfig.DEFAULT_FILE);
     assertThat(calls()).noneMatch(call -> call.matches("(systemctl|deb-systemd-invoke) .*"));
   }
 

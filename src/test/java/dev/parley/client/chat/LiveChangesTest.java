@@ -149,13 +149,12 @@ class LiveChangesTest {
   @Test
   void a_text_that_was_written_under_a_timer_disappears_although_the_timer_is_off_by_now() {
     Recipient crew = bob.createsGroup(alice);
-    await(bob.chat.setTimer(crew, Duration.ofHours(1)));
     open(crew);
 
     thread.execute(
         () -> {
-          // The model's thread is busy, so it does not hear of this.
-          await(bob.chat.setTimer(crew, Duration.ZERO));
+          // The model has not heard yet that the timer was turned off.
+          chat.timer = Duration.ofHours(1);
           model.send(chat, Outgoing.of("secret"));
         });
 
