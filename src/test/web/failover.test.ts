@@ -350,7 +350,9 @@ describe('a private network of two nodes', () => {
     const { one: rui } = await behindProxy(context, ada);
     const ida = await browser(secondUrl);
     const list = listOf(context, ida);
-    await ida.joining.join(codeOf(await ada.links.forNetwork()), 'Ida');
+    const code = codeOf(await ada.links.forNetwork());
+    await knownAtSecond(code);
+    await ida.joining.join(code, 'Ida');
     await until(() => list.value?.nodes.length === 2, 'both nodes');
 
     const api = await apiOf(ada, firstNode);

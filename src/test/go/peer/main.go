@@ -25,7 +25,7 @@ func main() {
 	ctx := context.Background()
 	node, err := peer.AddrInfoFromString(os.Args[1])
 	check(err)
-	// The default of five seconds is too short for a node that has just started on a busy machine.
+	// On a busy machine, a node that has just started may need more than the default of five seconds.
 	h, topic, err := peers.Join(ctx, *node, libp2p.SwarmOpts(swarm.WithDialTimeoutLocal(time.Minute)))
 	check(err)
 	messages, err := topic.Subscribe()

@@ -41,7 +41,6 @@ public record HttpLimits(
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
   public HttpLimits {
-
     positive(memoryBytes, "memoryBytes");
     positive(inFlight, "inFlight");
     positive(connections, "connections");

@@ -56,7 +56,6 @@ public final class ResponseWriter {
   public ResponseWriter(Vertx vertx, Cors cors, HttpLimits limits, InstantSource clock) {
     this.vertx = vertx;
     this.cors = cors;
-    // The longest unread body for which a connection is kept.
     this.idleMs = limits.idle().toMillis();
     this.clock = clock;
   }
