@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import static dev.parley.Wait.await;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -10,8 +11,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** Passes requests on to a node. It can lose the answers to writes, which the node has done. */
 public final class LossyProxy {
@@ -24,6 +28,7 @@ public final class LossyProxy {
   private final HttpServer server;
   private final AtomicReference<Runnable> afterLostWrite = new AtomicReference<>();
   private final AtomicReference<Runnable> afterLostAnswer = new AtomicReference<>();
+  private final Map<String, Supplier<Future<?>>> beforeAnswer = new ConcurrentHashMap<>();
   private volatile boolean losing;
 
   public LossyProxy(Vertx vertx, URI node) {
@@ -50,6 +55,16 @@ public final class LossyProxy {
     afterLostAnswer.set(then);
   }
 
+  /** Holds the next answer for a path back until a task is done. */
+  public void beforeNextAnswer(String path, Supplier<Future<?>> task) {
+    beforeAnswer.put(path, task);
+  }
+
+  private Future<?> runTask(String path) {
+    Supplier<Future<?>> task = beforeAnswer.remove(path);
+    return task == null ? Future.succeededFuture() : task.get();
+  }
+
   private static boolean loses(HttpServerRequest request, AtomicReference<Runnable> next) {
     Runnable then = request.method() == HttpMethod.GET ? null : next.getAndSet(null);
     if (then != null) {
@@ -74,7 +89,12 @@ public final class LossyProxy {
                           passed.headers().addAll(request.headers());
                           return passed.send(body);
                         }))
-        .compose(answer -> answer.body().onSuccess(body -> answer(request, answer, body)));
+        .compose(
+            answer ->
+                answer
+                    .body()
+                    .eventually(() -> runTask(request.path()))
+                    .onSuccess(body -> answer(request, answer, body)));
   }
 
   private void answer(HttpServerRequest request, HttpClientResponse answer, Buffer body) {

@@ -15,7 +15,6 @@ import dev.parley.client.sync.DeviceSync;
 import dev.parley.client.sync.Listing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.InboxFilter;
 import io.vertx.core.json.JsonObject;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -73,8 +72,7 @@ final class Backfill {
     requireWholeNode();
     await(reader.client.keys().check());
     Listing listing = sync.listing();
-    boolean isListWhole = listing.fetch(InboxFilter.ACCEPTED, Conversations.MAX_CHATS);
-    listing.fetch(InboxFilter.REQUESTS, Conversations.MAX_CHATS);
+    boolean isListWhole = listing.fetchBoth(Conversations.MAX_CHATS, Conversations.MAX_CHATS);
     List<Recipient> accepted = acceptedAmong(listing.rows());
     List<Recipient> chats = accepted.stream().filter(selected).toList();
     Runnable report =
@@ -99,8 +97,7 @@ final class Backfill {
   /** Fetches what was written from a time on, in all chats. */
   void fetchSince(long sinceMs) {
     Listing listing = sync.listing();
-    listing.fetch(InboxFilter.ACCEPTED, Conversations.MAX_CHATS);
-    listing.fetch(InboxFilter.REQUESTS, Conversations.MAX_CHATS);
+    listing.fetchBoth(Conversations.MAX_CHATS, Conversations.MAX_CHATS);
     Blocking blocking = reader.blocking();
     List<Recipient> chats =
         listing.rows().stream()

@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,34 @@ final class Conversations {
     Listing listing = reader.sync.listing();
     RuntimeException failure = ChatReader.tryToFetch(() -> fetch(listing, only, after == null));
     List<Placed> all = sorted(only).stream().filter(one -> one.place.isBefore(before)).toList();
+    return page(listing, all, limit, failure);
+  }
+
+  /** Both come from one reading of the store, so a chat that changes its list is in one of them. */
+  List<Conversation> acceptedAndRequests(int maxRequests) {
+    Listing listing = reader.sync.listing();
+    RuntimeException failure =
+        ChatReader.tryToFetch(
+            () -> {
+              reader.prepare();
+              listing.fetchBoth(MAX_CHATS, LATEST_REQUESTS);
+            });
+    StoreView view = reader.view();
+    Map<Boolean, List<Placed>> byAccepted =
+        sorted(InboxFilter.ALL).stream()
+            .collect(Collectors.partitioningBy(one -> view.isAccepted(one.chat)));
+    return Stream.of(
+            page(listing, byAccepted.get(true), MAX_CHATS, failure),
+            page(listing, byAccepted.get(false), maxRequests, failure))
+        .flatMap(answer -> answer.page().conversations().stream())
+        .toList();
+  }
+
+  /**
+   * @param failure why the node's list could not be fetched, or null
+   */
+  private Answer<ConversationPage> page(
+      Listing listing, List<Placed> all, int limit, RuntimeException failure) {
     if (failure != null && storage.chats().all().isEmpty()) {
       throw failure;
     }

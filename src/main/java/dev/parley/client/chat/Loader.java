@@ -11,7 +11,6 @@ import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -120,7 +119,7 @@ final class Loader {
     // The user's own name is never shown, but somebody else may imitate it.
     learnNames(List.of(model.self));
     model.use(
-        call(this::list),
+        call(() -> new Conversations(client.reader()).acceptedAndRequests(REQUESTS)),
         lines -> {
           show(lines);
           listed();
@@ -129,15 +128,6 @@ final class Loader {
           model.listener.failed(failure);
           listed();
         });
-  }
-
-  private List<Conversation> list() {
-    Conversations all = new Conversations(client.reader());
-    return Stream.of(
-            all.list(InboxFilter.ACCEPTED, Conversations.MAX_CHATS, null),
-            all.list(InboxFilter.REQUESTS, REQUESTS, null))
-        .flatMap(answer -> answer.page().conversations().stream())
-        .toList();
   }
 
   private void listed() {

@@ -67,6 +67,15 @@ public final class Listing {
     return false;
   }
 
+  /**
+   * Lists the requests, and then the accepted conversations. In the other order, both lists would
+   * lack a request that is accepted meanwhile. Returns false if the node has more accepted ones.
+   */
+  public boolean fetchBoth(int maxAccepted, int maxRequests) {
+    fetch(InboxFilter.REQUESTS, maxRequests);
+    return fetch(InboxFilter.ACCEPTED, maxAccepted);
+  }
+
   /** Returns whether the node has lost the user's read position. */
   private boolean store(Conversation row) {
     listed.put(row.recipient(), row);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.LossyProxy;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -12,6 +13,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,29 @@ class LoaderTest {
       model.loader.refresh();
 
       assertThat(model.chats.sorted()).hasSize(210);
+    }
+  }
+
+  @Test
+  void a_request_that_another_device_accepts_while_the_list_loads_is_listed(@TempDir Path data) {
+    Vertx vertx = Vertx.vertx();
+    try (ApiNode node = ApiNode.start(data.resolve("node"))) {
+      ParleyClient bob = ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random()));
+      Recipient dialog = new Recipient.Peer(bob.address());
+      await(
+          bob.send(new Recipient.Peer(alice.address()), Draft.text("hi"), WriteConcern.COMMITTED));
+      ParleyClient phone = ParleyClient.create(vertx, ClientOptions.of(node.url(), alice));
+      LossyProxy proxy = new LossyProxy(vertx, node.url());
+      proxy.beforeNextAnswer(
+          "/conversations", () -> phone.send(dialog, Draft.text("hello"), WriteConcern.COMMITTED));
+      ParleyClient laptop = ParleyClient.blocking(ClientOptions.of(proxy.url(), alice));
+      ChatModel model = model(ChatClient.of(laptop, ChatStorage.inMemory()));
+
+      model.loader.refresh();
+
+      assertThat(model.chats.sorted()).extracting(Chat::recipient).containsExactly(dialog);
+    } finally {
+      await(vertx.close());
     }
   }
 
