@@ -55,6 +55,22 @@ export class Promised {
     return text.device.kind === 'Java' && this.record.mayBeLost(text, this.world.servers.nodes);
   }
 
+  /** The first attempt of a text that was sent twice gives it its place, and may lack its timer. Nobody can hand it back. */
+  mayLackFirstAttempt(text: Text): boolean {
+    return text.stamps.size > 1 && this.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
+  }
+
+  /** A Java client that has missed the answer fetches its text from the node. It cannot once its user is removed. */
+  private mayLackCopy(text: Text): boolean {
+    const { device, round, stamps } = text;
+    return (
+      device.kind === 'Java' &&
+      !text.wasShownAsSent &&
+      this.record.changesOf(this.room, device.person, round).some(one => !one.isIn && one.time > text.time) &&
+      this.record.mayBeLost(text, this.world.servers.nodes, stamps)
+    );
+  }
+
   private mayDisappear({ disappears, hadTimer }: Text): boolean {
     return disappears === undefined ? hadTimer || this.room.timerSince !== undefined : disappears < Infinity;
   }
@@ -86,7 +102,8 @@ export class Promised {
     const isHiddenByAll = this.views.every(view => !this.members.has(view.device.person) || !view.texts.has(text.name));
     if (isHiddenByAll && !this.wasAllowed(text) && !this.members.has(text.device.person))
       return 'its author was no member';
-    return this.isLostForGood(text) ? 'the nodes have lost it, and its author is out' : notCounted;
+    const isLost = this.isLostForGood(text) || (!own && this.mayLackCopy(text));
+    return isLost ? 'the nodes have lost it, and its author is out' : notCounted;
   }
 
   /** The same for an edit, a reaction, a vote or a delete of a text. */

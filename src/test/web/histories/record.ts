@@ -64,6 +64,8 @@ export interface Text extends Deed {
   readonly pins: (Deed & { readonly isPinned: boolean })[];
   /** The times that devices show for it. A text that was sent twice has two. */
   readonly stamps: Set<Time>;
+  /** Set once a verdict has seen it as sent on its writer's device. */
+  wasShownAsSent?: true;
   /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */
   disappears?: Time;
 }

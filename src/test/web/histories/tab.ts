@@ -153,7 +153,8 @@ export class Tab extends App {
     }
     const members = chat.members.value.map(({ person }) => person.address);
     // A pinned message outside the window is read from the disk when somebody asks for it.
-    if (chat.pins.value.some(({ author }) => !author)) await this.device.world.clock.quiet();
+    chat.pins.peek();
+    await this.device.world.clock.quiet();
     const pins = chat.pins.value.flatMap(({ id, author }) => (author ? id : []));
     parley.close();
     return { row, members, messages, pins, files };

@@ -92,6 +92,8 @@ class RoomVerdict {
         text.stamps.add(message.time);
         text.disappears = Math.min(text.disappears ?? Infinity, message.disappears ?? Infinity);
       }
+      const writers = this.views.find(view => view.device === text.device)!;
+      if (writers.texts.get(text.name)?.some(isSent)) text.wasShownAsSent = true;
       for (const view of this.views) this.checkCopies(text, view);
       for (const view of ofMembers) this.checkText(text, view);
       this.checkAgreement(text, ofMembers);
@@ -144,7 +146,8 @@ class RoomVerdict {
       const excuse = promised.excuse(text, person);
       if (excuse) return this.except(excuse, text);
       const isClosed = view.messages.some(({ content, time }) => content.type === 'closed' && text.stamps.has(time));
-      return this.find(isClosed ? 'unreadable' : 'lost', view, `it does not show ${text.name}`, text);
+      const what = view.row ? `it does not show ${text.name}` : `its list lacks the chat of ${text.name}`;
+      return this.find(isClosed ? 'unreadable' : 'lost', view, what, text);
     }
     this.verdict.deliveries++;
     if (this.isStuck(text, message))
@@ -172,8 +175,8 @@ class RoomVerdict {
     if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quotedName !== text.replyTo!.name))
       differs(`quotes ${JSON.stringify(quote)}`);
     const end = message.disappears ?? Infinity;
-    if (end < world.clock.now() - MINUTE || (end === Infinity && (text.hadTimer || text.disappears !== Infinity)))
-      differs('does not disappear');
+    const mustEnd = text.hadTimer || (text.disappears !== Infinity && !promised.mayLackFirstAttempt(text));
+    if (end < world.clock.now() - MINUTE || (end === Infinity && mustEnd)) differs('does not disappear');
     if (view.files.get(text.name) !== text.file) {
       if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
       else if (promised.mayLackFile(text)) this.except('the nodes have lost its file, and Java keeps no copy', text);
@@ -192,9 +195,7 @@ class RoomVerdict {
   /** Where the record allows several outcomes, all devices for which no exception holds must show the same. */
   private checkAgreement(text: Text, views: readonly View[]): void {
     const { promised } = this;
-    // The first attempt of a text that was sent twice gives it its place, but nobody can hand that back.
-    const hasOnePlace =
-      text.stamps.size === 1 || !this.world.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
+    const hasOnePlace = !promised.mayLackFirstAttempt(text);
     const faceOf = ({ content, time, reactions = [], voters = [] }: Shown) =>
       [
         content.type === 'text' && content.text,
