@@ -310,8 +310,12 @@ export class AdminActions implements Admin {
       // one by one instead, since only that keeps them from joining again.
       const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;
       await changeAsAdmin(session, roster, [change], isFlood ? { undo: true } : askingFirst(session, confirmed)).catch(
-        e => {
-          if (!hasCode(e, 'not_found') && !(isFlood && hasCode(e, 'stale_prev'))) throw e;
+        async e => {
+          if (isFlood && hasCode(e, 'stale_prev')) return;
+          if (!hasCode(e, 'not_found')) throw e;
+          // If the node has only lost the person's join, she is in again as soon as a device hands it back.
+          if ((await this.verifiedRoster())?.isMember(target))
+            throw new Refusal({ code: 'node_withholds', chat: roster.id });
         },
       );
       // Until now, the key could let in more.
