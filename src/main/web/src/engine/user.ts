@@ -160,7 +160,7 @@ export class User {
     );
     const handBack = new HandBack(session, board, groups, this.files.uploadAgain, end);
     this.outbox = new Outbox(session, board, this.sealer, chats, messages, ingest, {
-      sent: () => handBack.wrote(),
+      sent: outgoing => handBack.wrote(outgoing),
       unreachable: () => this.sync.renew(),
     });
     this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);

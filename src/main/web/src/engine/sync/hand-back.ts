@@ -15,7 +15,7 @@ import type { Op } from '../protocol/group';
 import { isSigned, opsToHandBack } from '../protocol/rules/hand-back';
 import { resolved } from '../protocol/rules/resolve';
 import { require, type WireMessage } from '../protocol/wire';
-import type { Group, NodeState } from '../store/documents';
+import type { Group, NodeState, Outgoing } from '../store/documents';
 import { eraseSigned, expireSigned, HAND_BACK_MS, signedCopyOf, signedSince } from '../store/signed';
 import { ChatJobs } from './chat-jobs';
 import type { Groups } from './groups';
@@ -72,6 +72,7 @@ export class HandBack {
   );
   private pauseMs = FIRST_PAUSE_MS;
   private cancelCheck: Cancel | undefined;
+  private lastRun: Time = 0;
 
   constructor(
     private readonly session: Session,
@@ -107,7 +108,9 @@ export class HandBack {
   }
 
   /** Called when a node has confirmed a message of the user. */
-  wrote(): void {
+  wrote({ files, time }: Outgoing): void {
+    // A run asks only about the files of sent texts, but a node can also lose those of a text that still waits.
+    if (files && time <= this.lastRun) this.runSoon();
     if (!this.session.api.siblings.isBalanced) return;
     this.cancelCheck ??= this.session.env.after(CHECK_AFTER_WRITE_MS, () => {
       this.cancelCheck = undefined;
@@ -127,6 +130,7 @@ export class HandBack {
     const node = this.tables.node.at('current').peek();
     // The next connection runs it anyway.
     if (!node || (waiting.length === 0 && !this.board.isLive.peek())) return undefined;
+    this.lastRun = env.now();
     // By the node's clock, since this device's may be far ahead.
     const began = Math.min(env.now(), env.now() + this.session.api.clockErrorMs);
     const rejoined = this.rejoined.peek();

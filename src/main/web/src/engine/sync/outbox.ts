@@ -68,7 +68,7 @@ export class Outbox {
     private readonly chats: Chats,
     private readonly messages: Messages,
     private readonly ingest: Ingest,
-    private readonly listener: { sent(): void; unreachable(): void },
+    private readonly listener: { sent(outgoing: Outgoing): void; unreachable(): void },
   ) {}
 
   private get table() {
@@ -213,7 +213,6 @@ export class Outbox {
       if (!stored?.signed) return;
       wire = await postMessage(this.session, chat, stored.signed, stored.signed.conditions);
     }
-    this.listener.sent();
     await this.ingest.take(chat.id, [wire]);
     await this.finish(outgoing, wire.msg_id);
   }
@@ -327,8 +326,10 @@ export class Outbox {
   }
 
   /** Takes a sent message out of the outbox. What follows it there names it by the id of its row from now on. */
-  private async finish({ id: local, chat, attempts }: Outgoing, sent = attempts![0]!): Promise<void> {
+  private async finish(outgoing: Outgoing, sent = outgoing.attempts![0]!): Promise<void> {
+    const { id: local, chat } = outgoing;
     const { db, tables } = this.session.store;
+    this.listener.sent(outgoing);
     this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {
       const { replyTo, targets } = this.table.at(later).peek() ?? {};
