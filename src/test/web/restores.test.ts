@@ -90,6 +90,21 @@ storyOfBoth('a restore undoes no removal, and the admin can go on changing the g
   assert.equal(ben.rowOf(club)!.title, 'Club 2');
 });
 
+storyOfBoth('a removal fails at a node that has lost the join, since the person will be back', 1, async cast => {
+  const { world, a, ada, club } = cast;
+  await world.servers.backUp(a);
+  const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
+  await endRound(world);
+  dora.setOnline(false);
+  ada.filters.push((request, pass) => (request.line === 'POST /records' ? badGateway(request, pass) : pass()));
+  await world.servers.restore(a);
+
+  await deeds.expel(ada, dora.person);
+
+  assert.equal(dora.person.removal!.done, undefined);
+  await judgeAfterRestart(world);
+});
+
 /** Ben is offline all the time. Two texts are in the backup, and all that follows is lost. */
 async function restoreWhileBenIsAway({ world, a, ada, ben, cem, club }: Cast) {
   const regretted = await say(ada, club);
@@ -215,6 +230,42 @@ storyOfBoth('a delete reaches a member who was out for a moment', 1, async ({ wo
   await world.settle();
   await deeds.add(ada, club, ben.person);
   assert.deepEqual(shown(await judge(world), ben, club), []);
+});
+
+storyOfBoth('a reaction whose answer was lost does not undo that of another device', 1, async cast => {
+  const { world, a, ada, ben, club } = cast;
+  const laptop = (await deeds.anotherDevice(ben, cast.kind, a))!;
+  const text = await say(ada, club);
+  await deeds.react(ben, text);
+  await endRound(world);
+
+  ben.trap(/^POST .*\/(messages|control)$/, 1, killBeforeAnswer);
+  await deeds.react(ben, text);
+  await world.settle();
+  await deeds.react(laptop, text);
+  await world.settle(2 * MINUTE);
+  // No event tells the device that its reaction has arrived.
+  ben.trap(/^GET \/events/, Infinity, badGateway);
+  await ben.start();
+  await world.settle();
+
+  assert.deepEqual(
+    text.reactions.map(({ replaces }) => replaces).slice(1),
+    text.reactions.map(({ value }) => value).slice(0, -1),
+  );
+  await judge(world);
+});
+
+story('a file that the node has lost while its text was waiting is uploaded again', 1, async cast => {
+  const { world, a, ada, club } = cast;
+  await say(ada, club);
+  await world.servers.backUp(a);
+  ada.trap(MESSAGE, Infinity, badGateway);
+  await say(ada, club, { hasFile: true });
+  await world.servers.restore(a);
+  await world.settle();
+
+  assert.equal((await judge(world)).exceptions.size, 0);
 });
 
 story('a newcomer reads and writes although requests for keys fail', 1, async ({ world, a, ada, club }) => {

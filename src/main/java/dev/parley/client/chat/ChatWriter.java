@@ -102,12 +102,17 @@ final class ChatWriter {
     if (attempts.first == null) {
       return sendWithFiles(to, message.content().withTimer(written.timer()), message, attempts);
     }
-    Hash first = attempts.first.id(self);
-    if (history.has(to.chat(self), first) || await(client.plain().isStored(first))) {
-      ChatReader.tryToFetch(() -> reader.find(to, first));
-      return null;
+    return hasArrived(to, attempts.first) ? null : send(to, written, message, attempts);
+  }
+
+  /** Whether the device or the node has an earlier attempt. If so, it tries to fetch it. */
+  private boolean hasArrived(Recipient to, Repeats.Attempt attempt) {
+    Hash id = attempt.id(self);
+    boolean hasArrived = history.has(to.chat(self), id) || await(client.plain().isStored(id));
+    if (hasArrived) {
+      ChatReader.tryToFetch(() -> reader.find(to, id));
     }
-    return send(to, written, message, attempts);
+    return hasArrived;
   }
 
   /** Sends a text, after its files. */
@@ -236,17 +241,21 @@ final class ChatWriter {
   /**
    * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
    *
+   * @return null if an earlier attempt has arrived
    * @throws Malformed if other clients would ignore it
    */
   Sent change(Recipient chat, Content change, Attempts attempts) {
     Consumer<Message> check = record -> attempts.signed(change, Repeats.Attempt.of(record));
-    if (change instanceof Content.Timer timer) {
-      return setTimer(chat, timer, check);
-    } else if (change instanceof Content.Delete) {
+    if (change instanceof Content.Delete) {
       return delete(
           chat,
           change.targets().stream().distinct().map(id -> deletable(chat, id, attempts)).toList(),
           check);
+    } else if (attempts.first != null && hasArrived(chat, attempts.first)) {
+      // A new attempt would undo what another device has changed since.
+      return null;
+    } else if (change instanceof Content.Timer timer) {
+      return setTimer(chat, timer, check);
     } else if (!change.type().isChange()) {
       return post(chat, change.toDraft(), 0, false, check);
     }
