@@ -52,8 +52,6 @@ export interface WholeChat {
   /** Oldest first. */
   readonly messages: readonly Shown[];
   readonly pins: readonly MessageId[];
-  /** Texts that were not sent, of which the user was told outside of the chat. */
-  readonly refused?: readonly Shown[];
   /** The content of each message's file, or why there is none. */
   readonly files: Readonly<Record<MessageId, string>>;
 }

@@ -1,6 +1,6 @@
 /** The Java client as the terminal uses it. `SteeredDevice.java` is the other side. */
 import { type Address, type ChatId, type Problem, Refusal } from 'model';
-import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
+import { App, type OpenChat, type Row, type Shown, type WholeChat } from './app';
 import type { Device } from './device';
 
 /** What the client shows without being asked. */
@@ -136,10 +136,7 @@ export class JavaClient extends App {
   }
 
   async scrollThrough(chat: ChatId): Promise<WholeChat> {
-    const whole = (await this.finish(this.ask<WholeChat>('scrollThrough', { chat })))!;
-    const isShown = (text: Shown) => whole.messages.some(one => nameIn(one) === nameIn(text));
-    const refused = this.device.refused.filter(text => text.chat === chat && !isShown(text));
-    return { ...whole, refused };
+    return (await this.finish(this.ask<WholeChat>('scrollThrough', { chat })))!;
   }
 
   markRead = (chat: ChatId) => this.finish(this.ask('markRead', { chat }));

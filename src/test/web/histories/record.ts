@@ -130,6 +130,17 @@ export class Chronicle {
     return this.losses.some(({ round, since }) => round === this.round && since.time <= (done?.time ?? Infinity));
   }
 
+  /** Whether the nodes may have lost a join before an admin saw it. A member who has it cannot hand it back. */
+  mayHaveUnseenJoin(room: Room, address: Address): boolean {
+    return room.changes.some(
+      ({ person, isIn, device, round, time }) =>
+        isIn &&
+        person.address === address &&
+        device.person === person &&
+        this.losses.some(loss => loss.round === round && loss.time >= time),
+    );
+  }
+
   /** Whether a person must be in a chat when this round ends. Of changes at two nodes, either may win. */
   outcome(room: Room, person: Person): Standing {
     const changes = this.changesOf(room, person);

@@ -119,8 +119,9 @@ class RoomVerdict {
       this.find('different', admins, `the title is "${title}"`);
     for (const view of this.views.filter(({ device }) => !device.person.isOut)) {
       const isMember = members.has(view.device.person);
+      const listed = view.members.filter(one => admins.members.includes(one) || !record.mayHaveUnseenJoin(room, one));
       if (isMember !== Boolean(view.row?.role)) this.find('different', view, `its user's role is ${view.row?.role}`);
-      else if (isMember && `${view.members} ${view.row!.title}` !== `${admins.members} ${title}`)
+      else if (isMember && `${listed} ${view.row!.title}` !== `${admins.members} ${title}`)
         this.find(
           'different',
           view,

@@ -22,15 +22,11 @@ export interface View {
 
 export async function viewOf(device: Device, room: Room): Promise<View> {
   const [texts, files] = [new Map<string, Shown[]>(), new Map<string, string>()];
-  if (!device.rowOf(room)) return { device, room, members: [], messages: [], texts, pins: new Set(), files };
-  const {
-    row,
-    members,
-    messages,
-    pins: pinned,
-    refused = [],
-    files: filesById,
-  } = await device.app.scrollThrough(room.id);
+  const whole = device.rowOf(room) && (await device.app.scrollThrough(room.id));
+  const { row, members = [], messages = [], pins: pinned = [], files: filesById = {} } = whole ?? {};
+  // The terminal tells of a refused text once, and does not list a dialog that has no other.
+  const isShown = (text: Shown) => messages.some(one => nameIn(one) === nameIn(text));
+  const refused = device.refused.filter(text => text.chat === room.id && !isShown(text));
   for (const message of [...messages, ...refused]) {
     const [name, file] = [nameIn(message), filesById[message.id]];
     if (name) texts.set(name, [...(texts.get(name) ?? []), message]);
