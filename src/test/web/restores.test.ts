@@ -188,6 +188,25 @@ story('who joined after the backup comes back by her link or by an admin, and wa
   assert.deepEqual([...told], []);
 });
 
+storyOfBoth(
+  'who comes back into the network by the link of a group that she has left stays out of it',
+  1,
+  async cast => {
+    const { world, a, ada, club } = cast;
+    await world.servers.backUp(a);
+    const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
+    await endRound(world);
+    await deeds.leave(dora, club);
+    await world.settle();
+    ada.setOnline(false);
+    await world.servers.restore(a);
+    await world.settle();
+
+    assert.ok(dora.isLive);
+    await judge(world);
+  },
+);
+
 storyOfBoth('a member who was added again is not fooled by a backup from when he was out', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
   await deeds.leave(ben, club);

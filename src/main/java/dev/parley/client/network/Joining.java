@@ -29,6 +29,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Looks at one link, and joins by it. */
@@ -96,16 +97,22 @@ final class Joining {
 
   /**
    * @param role {@link Role#MEMBER} or {@link Role#NODE}
+   * @param wantsGroup whether to join the link's group too, and not only the network
    */
-  LinkPreview join(Role role) {
+  LinkPreview join(Role role, Predicate<Hash> wantsGroup) {
     LinkPreview preview = look();
     if (preview.forNodes() != (role == Role.NODE)) {
       Reason wrong = preview.forNodes() ? Reason.FOR_NODES : Reason.FOR_PEOPLE;
       throw new LinkRefusedException(wrong, preview.inviter());
     }
-    long joined = post(preview, role);
-    if (preview.group() != null) {
-      accept(client, preview.group().chat(), joined);
+    Destination group =
+        preview.group() != null && wantsGroup.test(preview.group().chat()) ? preview.group() : null;
+    if (preview.network() == null && group == null) {
+      throw new LinkRefusedException(Reason.ENDED, preview.inviter());
+    }
+    long joined = post(preview.network(), group, role);
+    if (group != null) {
+      accept(client, group.chat(), joined);
     }
     return preview;
   }
@@ -115,13 +122,10 @@ final class Joining {
     return await(asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
   }
 
-  private long post(LinkPreview preview, Role role) {
+  private long post(Destination network, Destination group, Role role) {
     try {
       List<MemberOp> ops =
-          Stream.of(preview.network(), preview.group())
-              .filter(Objects::nonNull)
-              .map(to -> add(to, role))
-              .toList();
+          Stream.of(network, group).filter(Objects::nonNull).map(to -> add(to, role)).toList();
       return await(
           newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::stamp));
     } catch (ApiException e) {

@@ -1,5 +1,6 @@
 package dev.parley.client.network;
 
+import dev.parley.base.Internal;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +72,7 @@ public final class LinkClient {
   public Future<LinkPreview> join(JoinLink link) {
     return procedures.call(
         () -> {
-          LinkPreview joined = new Joining(client, link).join(Role.MEMBER);
+          LinkPreview joined = new Joining(client, link).join(Role.MEMBER, group -> true);
           Stream.of(joined.network(), joined.group())
               .filter(Objects::nonNull)
               .forEach(to -> onJoin.accept(to, link));
@@ -78,9 +80,15 @@ public final class LinkClient {
         });
   }
 
+  /** Repeats a join that a node has lost. It leaves the link's group out unless that is wanted. */
+  @Internal
+  public Future<LinkPreview> joinAgain(JoinLink link, Predicate<Hash> wantsGroup) {
+    return procedures.call(() -> new Joining(client, link).join(Role.MEMBER, wantsGroup));
+  }
+
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */
   public Future<LinkPreview> joinAsNode(JoinLink link) {
-    return procedures.call(() -> new Joining(client, link).join(Role.NODE));
+    return procedures.call(() -> new Joining(client, link).join(Role.NODE, group -> true));
   }
 
   /**

@@ -124,9 +124,12 @@ final class LostJoins {
       return false;
     }
     try {
+      // She may have left the group by whose link she came into the network.
       await(
           LinkClient.of(client.plain())
-              .join(JoinLink.parse(new String(link.view(), StandardCharsets.UTF_8))));
+              .joinAgain(
+                  JoinLink.parse(new String(link.view(), StandardCharsets.UTF_8)),
+                  group -> !links.child(group.toHex()).read().isEmpty()));
       return true;
     } catch (LinkRefusedException e) {
       // An unknown link may be lost too, and come back with the ops that the members hand back.

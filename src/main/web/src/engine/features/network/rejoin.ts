@@ -16,12 +16,15 @@ import { askOffer, postJoin } from './offer';
 export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
   const { api, store } = session;
   if (store.tables.chat.at(id).peek()?.listed) return postListedJoin(session, id).then(() => true);
-  const code = store.tables.network.at('current').peek()?.joinedBy?.[id];
+  const { joinedBy = {} } = store.tables.network.at('current').peek() ?? {};
+  const code = joinedBy[id];
   if (!code) return false;
   try {
     const link = JoinLink.parse(code);
     const asLink = api.signedBy(link.signer);
-    await postJoin(api, asLink, await askOffer(asLink, link));
+    const { group, ...offer } = await askOffer(asLink, link);
+    // She may have left the group by whose link she came into the network.
+    await postJoin(api, asLink, { ...offer, ...(group && joinedBy[group.chat_id] && { group }) });
     return true;
   } catch (e) {
     // The link may be lost too, and come back with the ops that the members hand back.
