@@ -96,13 +96,25 @@ storyOfBoth('a removal fails at a node that has lost the join, since the person 
   const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
   await endRound(world);
   dora.setOnline(false);
-  ada.filters.push((request, pass) => (request.line === 'POST /records' ? badGateway(request, pass) : pass()));
+  ada.trap(/^POST \/records$/, Infinity, badGateway);
   await world.servers.restore(a);
 
   await deeds.expel(ada, dora.person);
 
   assert.equal(dora.person.removal!.done, undefined);
   await judgeAfterRestart(world);
+});
+
+storyOfBoth('a restore undoes no leave whose event has not come', 1, async ({ world, a, ada, ben, cem, club }) => {
+  await world.servers.backUp(a);
+  for (const device of [ada, ben, cem]) device.setOnline(false);
+  ben.trap(/^GET \/events/, Infinity, badGateway);
+  ben.setOnline(true);
+  assert.ok(await deeds.leave(ben, club));
+  await world.servers.restore(a);
+
+  await judge(world);
+  assert.equal(ben.rowOf(club)?.role, undefined);
 });
 
 /** Ben is offline all the time. Two texts are in the backup, and all that follows is lost. */

@@ -91,7 +91,8 @@ export class GroupWriter {
 
   /** Sends a chain of ops that is after all of `seen`, and updates the group's ops on this device. */
   async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
-    await sendOps(this.session.api, chat, changes, seen, { undo });
+    // The device keeps them at once, so it can hand them back even if their events never come.
+    await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { undo }));
     await this.groups.refresh(chat).catch(e => {
       // A user who has just left may not read the ops any more.
       if (!hasCode(e, 'not_member')) throw e;

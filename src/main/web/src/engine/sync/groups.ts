@@ -140,7 +140,7 @@ export class Groups {
     });
   }
 
-  /** Stores ops from the event stream. */
+  /** Stores ops that come from no listing: those of events, and the user's own. */
   async arrived(chat: ChatId, ops: readonly WireOp[]): Promise<Group> {
     const before = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
     return this.add(chat, ops, group =>

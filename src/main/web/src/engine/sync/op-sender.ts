@@ -4,7 +4,7 @@ import { sleep } from '../base/environment';
 import { MAX_HEADS } from '../protocol/group';
 import { opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
-import { isHash } from '../protocol/wire';
+import { isHash, isHlc, type WireOp } from '../protocol/wire';
 import { type Api, ApiError, hasCode, type OpResult, Unreachable } from './node/api';
 
 const ATTEMPTS = 4;
@@ -27,18 +27,26 @@ export interface SendOptions {
   readonly beforeNaming?: (count: number) => Promise<void>;
 }
 
-export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<{ id: string; signed: SignedOp }> {
+interface Signing {
+  readonly id: string;
+  /** The peer id of the node that the op is signed for. */
+  readonly node: string;
+  readonly signed: SignedOp;
+}
+
+export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<Signing> {
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
   const ts = api.env.now();
   const signature = await api.sign({ record: 'member', content }, ts, node);
-  return { id: opId(api.signer.address, ts, content), signed: { ...op, ts, ...signature } };
+  return { id: opId(api.signer.address, ts, content), node, signed: { ...op, ts, ...signature } };
 }
 
 /**
  * Sends a chain of ops that is after all of `seen`: each op names the one before. If the node answers that an op lacks
  * ops of links or nodes, that op names them too and is sent again.
  * @param seen the heads first, since only the first op of a chain can name them
+ * @returns the ops that the node has taken, as it would list them
  */
 export async function sendOps(
   api: Api,
@@ -46,22 +54,29 @@ export async function sendOps(
   changes: readonly Change[],
   seen: readonly string[],
   { undo, beforeNaming }: SendOptions = {},
-): Promise<void> {
+): Promise<WireOp[]> {
+  const sent: WireOp[] = [];
   let names = [...new Set(seen)];
   let left = changes;
   let batch = BATCH;
   let rounds = 0;
   const named = new Set<string>();
   while (left.length > 0) {
-    const { ids, ops, rests } = await signChain(api, chat, left.slice(0, batch), names);
-    const refusal = await postOps(api, `/groups/${chat}/ops`, { ops, ...(undo && { undo }) }).catch(e => {
+    const { ops, rests } = await signChain(api, chat, left.slice(0, batch), names);
+    const body = { ops: ops.map(({ signed }) => signed), ...(undo && { undo }) };
+    const answer = await postOps(api, `/groups/${chat}/ops`, body).catch(e => {
       if (hasCode(e, 'stale_prev')) return e;
       throw e;
     });
-    const taken = refusal ? Math.max(0, refusal.results.findIndex(isRejected)) : ops.length;
+    const refusal = answer instanceof ApiError && answer;
+    const taken = refusal ? Math.max(0, answer.results.findIndex(isRejected)) : ops.length;
+    ops.slice(0, taken).forEach(({ id, node, signed }, i) => {
+      const hlc = answer.results[i]?.hlc;
+      if (isHlc(hlc)) sent.push({ ...signed, op_id: id, author: api.signer.address, origin: node, hlc });
+    });
     if (taken > 0) {
       const { done, unnamed } = rests[taken - 1]!;
-      names = [ids[taken - 1]!, ...unnamed];
+      names = [ops[taken - 1]!.id, ...unnamed];
       left = left.slice(done);
       if (done > 0) {
         rounds = 0;
@@ -77,26 +92,24 @@ export async function sendOps(
     // The next changes may be refused too, and would be signed again each time.
     batch = 1;
   }
+  return sent;
 }
 
 /** Signs the ops of one request. If one op cannot name all of `names`, configures without terms come first. */
 async function signChain(api: Api, chat: ChatId, changes: readonly Change[], names: readonly string[]) {
   const configure: Change = { op: 'configure', target: api.signer.address, role: 'member', kind: changes[0]!.kind };
-  const ids: string[] = [];
-  const ops: SignedOp[] = [];
+  const ops: Signing[] = [];
   /** After each op: how many changes are done, and which ids no op has named yet. */
   const rests: { done: number; unnamed: readonly string[] }[] = [];
   for (let done = 0, unnamed = names; done < changes.length && ops.length < BATCH;) {
-    const all = [...ids.slice(-1), ...unnamed];
+    const all = [...ops.slice(-1).map(({ id }) => id), ...unnamed];
     unnamed = all.slice(MAX_HEADS);
     const change = unnamed.length > 0 ? configure : changes[done++]!;
     const op = change.op === 'create' ? change : { ...change, prev: all.slice(0, MAX_HEADS).sort() };
-    const { id, signed } = await signOp(api, chat, op);
-    ids.push(id);
-    ops.push(signed);
+    ops.push(await signOp(api, chat, op));
     rests.push({ done, unnamed });
   }
-  return { ids, ops, rests };
+  return { ops, rests };
 }
 
 const isRejected = ({ status }: OpResult): boolean => status === 'rejected';
@@ -110,14 +123,14 @@ function unseenIn({ members, results }: ApiError): string[] {
  * Sends signed ops, and retries with the same ones. Newly signed ops would have other ids, and both sets might be
  * stored. Fails if any op is rejected.
  */
-export async function postOps(api: Api, path: string, body: object): Promise<undefined> {
+export async function postOps(api: Api, path: string, body: object): Promise<Pick<ApiError, 'results'>> {
   const { url } = api;
   for (let attempt = 1; ; attempt++) {
     if (api.url !== url) throw new Unreachable('the ops are signed for another node');
     try {
       const { results } = await api.post<{ results: readonly OpResult[] }>(path, body);
       const rejected = results.find(isRejected);
-      if (!rejected) return undefined;
+      if (!rejected) return { results };
       const detail = 'a part of the change was rejected';
       throw new ApiError(409, rejected.code ?? 'refused', detail, 0, undefined, results, { ...rejected });
     } catch (e) {

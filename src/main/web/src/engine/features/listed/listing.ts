@@ -48,8 +48,9 @@ export async function listedGroups({ api }: Session): Promise<ListedGroup[]> {
 }
 
 /** Asks the node to sign the user's join. It changes nothing for a member. */
-export const postListedJoin = ({ api }: Session, id: ChatId): Promise<void> =>
-  postOps(api, `/network/groups/${id}/join`, {});
+export async function postListedJoin({ api }: Session, id: ChatId): Promise<void> {
+  await postOps(api, `/network/groups/${id}/join`, {});
+}
 
 export async function joinListed(parts: ListingParts, id: ChatId): Promise<void> {
   await postListedJoin(parts.session, id);

@@ -78,7 +78,8 @@ export async function changeAsAdmin(
   for (let attempt = 0; ; attempt++) {
     const { heads } = await firstPage(session, id);
     try {
-      return await sendOps(session.api, id, ops, heads, options);
+      await sendOps(session.api, id, ops, heads, options);
+      return;
     } catch (e) {
       if (!hasCode(e, 'stale_prev') || attempt > 0) throw e;
     }
