@@ -25,6 +25,7 @@ test('the owner locks out the old account, and keeps her chat', async () => {
   await chatRow(dora.page, 'before').click();
   await write(dora.page, 'after');
   await sees(dora.page, 'after');
+  await sees(dora.page, 'before');
   assert.deepEqual(await texts(dora.page), ['before', 'after']);
 });
 
@@ -42,6 +43,7 @@ test('her contact at the other node is told, and goes on in the same row', async
   await ada.page.getByText('Only the old account says so').waitFor();
   await press(ada.page, 'Continue with the new account');
   await sees(ada.page, 'before');
+  await sees(ada.page, 'after');
   assert.deepEqual(await texts(ada.page), ['before', 'after']);
   await until(async () => (await chatRow(ada.page, 'Dora').count()) === 1, 'one row with her name');
 });
