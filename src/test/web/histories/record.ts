@@ -133,11 +133,13 @@ export class Chronicle {
   /** Whether the nodes may have lost a join before an admin saw it. A member who has it cannot hand it back. */
   mayHaveUnseenJoin(room: Room, address: Address): boolean {
     return room.changes.some(
-      ({ person, isIn, device, round, time }) =>
+      ({ person, isIn, device, round, time, done }) =>
         isIn &&
         person.address === address &&
         device.person === person &&
-        this.losses.some(loss => loss.round === round && loss.time >= time),
+        this.losses.some(
+          loss => loss.round === round && loss.time >= time && loss.since.time <= (done?.time ?? Infinity),
+        ),
     );
   }
 
