@@ -64,12 +64,20 @@ export function removeHostName(name) {
   writeFileSync(hosts, readFileSync(hosts, 'utf8').replaceAll(`127.0.0.1 ${name}.${DOMAIN}\n`, ''));
 }
 
-/** A port below those that the system gives to connections, so that it is still free after a restart. */
+async function tryToListen(port) {
+  const server = createServer().listen(port, '127.0.0.1').unref();
+  return (await once(server, 'listening').catch(() => false)) && server;
+}
+
+/**
+ * A port below those that the system gives to connections, so that it is still free after a restart. To reserve it
+ * against other stories, this process listens on the port that is 10 000 lower until it ends.
+ */
 async function freePort() {
   for (;;) {
     const port = 20_000 + Math.floor(Math.random() * 10_000);
-    const server = createServer().listen(port, '127.0.0.1');
-    if (await once(server, 'listening').catch(() => false)) return once(server.close(), 'close').then(() => port);
+    const server = (await tryToListen(port - 10_000)) && (await tryToListen(port));
+    if (server) return once(server.close(), 'close').then(() => port);
   }
 }
 
