@@ -1,6 +1,7 @@
 /** Lost devices, in a private network of their own at the link in PARLEY_SECOND_LINK. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { effect } from '@preact/signals';
 import { hex } from 'engine/base/bytes';
 import { sendOps } from 'engine/sync/op-sender';
 import { groupId } from 'engine/protocol/records';
@@ -97,9 +98,12 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
 
   await dora.lostDevice.lockOut();
 
-  assert.equal(rowOf(dora, before.id), undefined, 'the new key cannot write to a dialog of the old one');
+  let wasListed = false;
+  const stopWatching = effect(() => void (wasListed ||= rowOf(dora, before.id) !== undefined));
   await connected(dora);
   await until(() => isReplaced(stolen), 'that the stolen device says so');
+  stopWatching();
+  assert.ok(!wasListed, 'the new key cannot write to a dialog of the old one');
   await assert.rejects(asThief.get(`/groups/${other}/messages`), { code: 'not_invited' });
   await assert.rejects(stolen.groups.create('group', 'Stolen', []));
   await assert.rejects(stolen.joining.join(codeOf(await ada.links.forNetwork())), /link_ended/);

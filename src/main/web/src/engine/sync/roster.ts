@@ -195,9 +195,11 @@ export class Roster {
     }
     const edits = new Map<Address, Edit<'person'>>();
     const blocked = new Set<Address>();
+    // Ops that lack the user's key may be from before a lock-out, when her old key was still in.
+    const isBack = (one: Address): boolean => changes.isMember(one) && changes.isMember(session.self);
     for (const address of person.ids.peek()) {
       const known = person.at(address).peek()!;
-      const out = changes.isOut(address) || (known.out && !changes.isMember(address)) || undefined;
+      const out = changes.isOut(address) || (known.out && !isBack(address)) || undefined;
       const succession = changes.successionOf(address);
       if (out === known.out && JSON.stringify(succession) === JSON.stringify(known.succession)) continue;
       edits.set(address, (old): Person => ({ ...old!, out, succession }));
