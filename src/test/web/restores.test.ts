@@ -287,6 +287,21 @@ storyOfBoth('a reaction whose answer was lost does not undo that of another devi
   await judge(world);
 });
 
+storyOfBoth('a text whose answer was lost stays in the outbox until the device has a copy', 1, async cast => {
+  const { world, a, ada, ben, club } = cast;
+  await say(ben, club);
+  await world.servers.backUp(a);
+  ben.trap(MESSAGE, 1, killBeforeAnswer);
+  await say(ben, club);
+  ben.trap(/^GET \/events|^GET .*\/messages$|^GET \/conversations/, Infinity, badGateway);
+  await ben.start();
+  await world.settle(2 * MINUTE);
+  await world.servers.restore(a);
+
+  const verdict = await judge(world);
+  for (const device of [ada, ben]) assert.deepEqual(shown(verdict, device, club), ['t1', 't2']);
+});
+
 story('a file that the node has lost while its text was waiting is uploaded again', 1, async cast => {
   const { world, a, ada, club } = cast;
   await say(ada, club);

@@ -7,6 +7,7 @@ import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
 import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
@@ -105,14 +106,23 @@ final class ChatWriter {
     return hasArrived(to, attempts.first) ? null : send(to, written, message, attempts);
   }
 
-  /** Whether the device or the node has an earlier attempt. If so, it tries to fetch it. */
+  /**
+   * Whether the device or the node has an earlier attempt. The device needs a copy to hand it back,
+   * so this fails if the node is away before that is fetched.
+   */
   private boolean hasArrived(Recipient to, Repeats.Attempt attempt) {
     Hash id = attempt.id(self);
-    boolean hasArrived = history.has(to.chat(self), id) || await(client.plain().isStored(id));
-    if (hasArrived) {
-      ChatReader.tryToFetch(() -> reader.find(to, id));
+    if (history.has(to.chat(self), id)) {
+      return true;
+    } else if (!await(client.plain().isStored(id))) {
+      return false;
     }
-    return hasArrived;
+    RuntimeException failure = ChatReader.tryToFetch(() -> reader.find(to, id));
+    if (Retries.isTemporary(failure)) {
+      throw failure;
+    }
+    // The node may have been restored in the meantime.
+    return history.has(to.chat(self), id) || await(client.plain().isStored(id));
   }
 
   /** Sends a text, after its files. */
