@@ -86,6 +86,10 @@ public final class History {
   private boolean add(StoredMessage arrived, ChatFacts facts, long nowMs) {
     StoredMessage known = rows.get(arrived.chat(), arrived.id());
     StoredMessage message = known == null ? arrived : known.mergedWith(arrived);
+    if (known != null && known.posted().hlc() != message.posted().hlc()) {
+      // An event that was under way may bring back a stamp that the node has replaced.
+      rows.removeFromInventory(known);
+    }
     if (message != known) {
       rows.put(message);
       if (message.kind() == Kind.KEY_REQUEST) {

@@ -187,6 +187,11 @@ final class MessageTable {
         limit);
   }
 
+  /** Takes a message's position out of the inventory, so a page that lists it is taken again. */
+  void removeFromInventory(StoredMessage message) {
+    inventory.remove(cipher.tag(message.chat()), message.position());
+  }
+
   /** Adds a message, or replaces it. */
   void put(StoredMessage message) {
     Hash chat = message.chat();

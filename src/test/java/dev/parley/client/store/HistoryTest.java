@@ -8,8 +8,10 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +66,21 @@ class HistoryTest {
       all.add(ann.from(bob, new Content.Delete(List.of(anyAttempt.get())).toDraft(), ms + 3));
     }
     return isDeleted ? "" : text;
+  }
+
+  @Test
+  void a_stamp_that_was_replaced_leaves_the_inventory() {
+    StoredMessage listed = ann.gets(storage, bob, Draft.text("yes"), NOW - 2);
+    List<Position> positions = List.of(listed.position());
+    storage.inventory().add(listed.chat(), positions);
+    ann.add(storage, bob, listed);
+    assertThat(storage.inventory().among(listed.chat(), positions)).hasSize(1);
+
+    Message later = listed.read().message().stamped(listed.posted().hlc() + 1);
+    ReadMessage read = new ReadMessage(later, later, listed.read().protection());
+    ann.add(storage, bob, StoredMessage.of(read, NOW));
+
+    assertThat(storage.inventory().among(listed.chat(), positions)).isEmpty();
   }
 
   @Test
