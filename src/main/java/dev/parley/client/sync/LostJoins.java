@@ -124,12 +124,11 @@ final class LostJoins {
       return false;
     }
     try {
-      // She may have left the group by whose link she came into the network.
       await(
           LinkClient.of(client.plain())
               .joinAgain(
                   JoinLink.parse(new String(link.view(), StandardCharsets.UTF_8)),
-                  group -> !links.child(group.toHex()).read().isEmpty()));
+                  this::isStillIn));
       return true;
     } catch (LinkRefusedException e) {
       // An unknown link may be lost too, and come back with the ops that the members hand back.
@@ -138,5 +137,12 @@ final class LostJoins {
       }
       return false;
     }
+  }
+
+  /** She may have left the group by whose link she came into the network. */
+  private boolean isStillIn(Hash group) {
+    GroupState known = client.knownGroupState(group);
+    return !links.child(group.toHex()).read().isEmpty()
+        && (known == null || known.membership(client.plain().address()).isMember());
   }
 }

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Listed groups and links with approval, in the Java client. */
+/** Listed groups, links with approval and lost joins, in the Java client. */
 class ListedGroupsClientTest {
 
   @TempDir private Path directory;
@@ -309,6 +309,24 @@ class ListedGroupsClientTest {
     reads(ben, juniors);
 
     assertThat(state(ben, juniors)).isEqualTo(State.MEMBER);
+  }
+
+  @Test
+  void a_repeated_join_of_the_network_leaves_out_a_group_that_was_left_without_a_stream()
+      throws IOException {
+    Hash crew = await(ada.groups().create(ChatKind.GROUP, "Crew", Map.of())).chat();
+    JoinLink link = await(ada.links().forGroup(crew, LinkOptions.GROUP)).link();
+    int port = club.network.first().httpPort();
+    restart(port, "first", "backup");
+    ChatClient dora = club.stranger();
+    await(dora.join(link));
+    await(dora.groups().leave(crew));
+    restart(port, "backup", "first");
+
+    dora.events().handler(event -> {});
+
+    await().until(() -> club.people().contains(dora.address()));
+    assertThat(members(ada, crew)).containsOnlyKeys(ada.address());
   }
 
   /** Copies a data directory while the node is stopped. */
