@@ -27,6 +27,10 @@ export interface SendOptions {
   readonly beforeNaming?: (count: number) => Promise<void>;
 }
 
+interface Answer {
+  readonly results: readonly OpResult[];
+}
+
 interface Signing {
   readonly id: string;
   /** The peer id of the node that the op is signed for. */
@@ -123,12 +127,12 @@ function unseenIn({ members, results }: ApiError): string[] {
  * Sends signed ops, and retries with the same ones. Newly signed ops would have other ids, and both sets might be
  * stored. Fails if any op is rejected.
  */
-export async function postOps(api: Api, path: string, body: object): Promise<Pick<ApiError, 'results'>> {
+export async function postOps(api: Api, path: string, body: object): Promise<Answer> {
   const { url } = api;
   for (let attempt = 1; ; attempt++) {
     if (api.url !== url) throw new Unreachable('the ops are signed for another node');
     try {
-      const { results } = await api.post<{ results: readonly OpResult[] }>(path, body);
+      const { results } = await api.post<Answer>(path, body);
       const rejected = results.find(isRejected);
       if (!rejected) return { results };
       const detail = 'a part of the change was rejected';
