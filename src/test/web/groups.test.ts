@@ -85,6 +85,20 @@ test('an open group shows the names of people who join it, and of those who have
   await until(() => named().includes('Cem'), 'the name of the new member');
 });
 
+test('a member who leaves gets a line, for himself and for the others', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
+  const chats = [await openGroup(ada, id), await openGroup(ben, id)];
+
+  await ben.groups.leave(id);
+
+  for (const chat of chats) {
+    const last = () => chat.messages.value.at(-1);
+    await until(() => isDeepStrictEqual(last()?.content, { type: 'member', change: 'left' }), 'the line');
+    assert.equal(last()!.author.address, addressOf(ben));
+  }
+});
+
 test('a message counts as read only by those for whom it was encrypted, on all devices of its author', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
