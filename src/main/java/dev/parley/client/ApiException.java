@@ -87,10 +87,11 @@ public final class ApiException extends RuntimeException {
     return code.equals("rate_limited") && "daily_limit".equals(problem().getValue("reason"));
   }
 
-  /** Whether the node would refuse the same request again. */
+  /** Whether the node would refuse the request again, also later and with a new signature. */
   @Internal
   public boolean isFinal() {
-    return status / 100 == 4 && !code.isEmpty() && status != 408 && status != 429;
+    boolean mayPass = status == 408 || status == 429 || code.equals("stale_timestamp");
+    return status / 100 == 4 && !code.isEmpty() && !mayPass;
   }
 
   public String detail() {

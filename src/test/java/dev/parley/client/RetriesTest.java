@@ -64,6 +64,19 @@ class RetriesTest {
         .withRetry(Duration.ofMinutes(1));
   }
 
+  @Test
+  void a_stream_waits_until_the_clock_is_right() throws Exception {
+    AtomicLong errorDays = new AtomicLong(-1);
+    ClientOptions options =
+        options(node.url()).withClock(() -> CLOCK.instant().plus(Duration.ofDays(errorDays.get())));
+    ReceivedEvents events = new ReceivedEvents(ParleyClient.create(vertx, options).events());
+    assertThat(events.next(LiveEvent.Interrupted.class).reason()).contains("behind the node's");
+
+    errorDays.set(0);
+
+    events.next(LiveEvent.Ready.class);
+  }
+
   private void assertIsStoredOnce(ParleyClient client) {
     Hash id = await(client.send(bob, Draft.text("once"), WriteConcern.COMMITTED)).key();
 

@@ -18,7 +18,6 @@ import dev.parley.client.store.StorageException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonObject;
-import java.util.Set;
 
 /**
  * Sends texts for a program with a queue of its own, so that readers see each once, however often
@@ -62,7 +61,7 @@ public final class ResumableSender {
   public boolean mayPass(Recipient to, Throwable failure) {
     if (failure instanceof ApiException refusal) {
       return !refusal.isFinal()
-          || Set.of("stale_timestamp", "moved_on").contains(refusal.code())
+          || refusal.code().equals("moved_on")
           || client.reader().sync.isLostJoin(to, refusal);
     }
     return failure instanceof UnconfirmedException
