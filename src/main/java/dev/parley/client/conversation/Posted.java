@@ -90,7 +90,7 @@ public record Posted(
   }
 
   /** When the timer of this text runs out or its {@code until} comes; 0 for never. */
-  long disappearsAt() {
+  public long disappearsAt() {
     if (erased != null) {
       return erased.disappearsAt();
     }

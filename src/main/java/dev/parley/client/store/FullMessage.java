@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A message with all that the device has about it.
  *
  * @param posted the message as the rules see it. That of several attempts has the place of the
- *     earliest, and the words and the timer of the last.
+ *     earliest, and the words and the timer of the one that stays longest.
  * @param attempts the rows that it is made of, the earliest first; see {@link Repeats}
  * @param changes its reactions, edits and deletes. Each names the id of {@code posted}, whichever
  *     attempt its author has named.
@@ -68,6 +68,7 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
             .max(
                 Comparator.comparing(FullMessage::isDeleted)
                     .thenComparing(FullMessage::hasWords)
+                    .thenComparing(FullMessage::staysUntil)
                     .thenComparing(one -> one.posted().ts()))
             .orElseThrow()
             .posted();
@@ -78,6 +79,11 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
 
   private static boolean hasWords(StoredMessage attempt) {
     return attempt.posted().erased() == null && attempt.posted().content() instanceof Content.Text;
+  }
+
+  private static long staysUntil(StoredMessage attempt) {
+    long end = attempt.posted().disappearsAt();
+    return end == 0 ? Long.MAX_VALUE : end;
   }
 
   private static boolean isDeleted(StoredMessage attempt) {

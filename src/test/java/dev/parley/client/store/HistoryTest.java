@@ -12,6 +12,7 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -91,6 +92,20 @@ class HistoryTest {
     ann.gets(storage, bob, Repeats.naming(attempt, Draft.text("no")), NOW - 1);
 
     assertThat(ann.reads(storage, bob)).containsExactly("yes", "no");
+  }
+
+  @Test
+  void a_text_stays_as_long_as_any_of_its_attempts() {
+    Content.Text text = Content.Text.of("yes");
+    StoredMessage first = ann.gets(storage, bob, text.toDraft(), NOW - 2);
+    Draft withTimer = text.withTimer(Duration.ofHours(1)).toDraft();
+    Repeats.Attempt attempt = Repeats.Attempt.of(first.read().message());
+
+    ann.gets(storage, bob, Repeats.naming(attempt, withTimer), NOW - 1);
+
+    assertThat(storage.history().scan(first.chat(), History.Range.OLDEST_FIRST))
+        .map(message -> message.posted().content())
+        .containsExactly(text);
   }
 
   @Test
