@@ -6,6 +6,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
+import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.SteeredHttp;
@@ -495,6 +496,23 @@ final class SteeredDevice implements ChatModel.Listener {
   @Override
   public void connected() {
     fetch.connected();
+    joinDue();
+  }
+
+  /** The node of a listed group removes the user while it lacks her join of the network. */
+  @Override
+  public void applied(ChatEvent event) {
+    if (event instanceof ChatEvent.Other it
+        && it.event() instanceof GroupChange change
+        && change.standing() == null
+        && !change.author().equals(client.address())) {
+      joinDue();
+    }
+  }
+
+  private void joinDue() {
+    model.use(
+        client.network().joinDue(), all -> all.forEach(one -> show(one.chat())), failure -> {});
   }
 
   @Override
