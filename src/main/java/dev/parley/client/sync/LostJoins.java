@@ -3,6 +3,7 @@ package dev.parley.client.sync;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ApiException;
+import dev.parley.client.GroupClient;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.LinkClient;
@@ -11,14 +12,16 @@ import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Membership;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -52,6 +55,12 @@ final class LostJoins {
     }
   }
 
+  private Optional<JoinLink> linkOf(Hash chat) {
+    return Optional.of(links.child(chat.toHex()).read())
+        .filter(url -> !url.isEmpty())
+        .map(url -> JoinLink.parse(new String(url.view(), StandardCharsets.UTF_8)));
+  }
+
   /** The user's network, also if the node has lost her join before the device could read it. */
   Optional<Hash> network() {
     return Optional.ofNullable(client.knownNetwork())
@@ -77,25 +86,39 @@ final class LostJoins {
     boolean knowsRemoval = refusal.problem().containsKey("reason");
     if (known == null) {
       // The device has not read the ops since the join.
-      return !knowsRemoval && !links.child(chat.toHex()).read().isEmpty();
+      return !knowsRemoval && linkOf(chat).isPresent();
     }
-    Membership own = known.membership(client.plain().address());
-    return own.isMember()
-        && (!knowsRemoval || refusal.code().equals("not_member") && lacksAdd(chat, own));
+    List<Hash> adds = ownAdds(chat, known);
+    return !adds.isEmpty()
+        && (!knowsRemoval || refusal.code().equals("not_member") && lacksAdd(chat, adds));
   }
 
-  /** After a restore, a node may know an earlier removal and lack the add that followed. */
-  private boolean lacksAdd(Hash group, Membership own) {
+  /** Those that hold, and those that have come as an event before their past. */
+  private List<Hash> ownAdds(Hash chat, GroupState known) {
+    Address self = client.plain().address();
+    List<MemberOp> ops = client.knownGroupOps(chat);
+    return Stream.concat(
+            known.membership(self).grants().stream()
+                .filter(Grant::isOpen)
+                .map(grant -> grant.place().op()),
+            ops.stream()
+                .filter(op -> op.type() == OpType.ADD && op.target().equals(self))
+                .map(MemberOp::key)
+                .filter(add -> !known.counting().contains(add))
+                .filter(add -> !new GroupClient.History(ops, List.of(add), "").isComplete()))
+        .toList();
+  }
+
+  /** A node that is behind may know an earlier removal and lack the add that followed. */
+  private boolean lacksAdd(Hash group, List<Hash> adds) {
     Hash create =
         client.knownGroupOps(group).stream()
             .filter(op -> op.type() == OpType.CREATE)
             .findFirst()
             .orElseThrow()
             .key();
-    Stream<Hash> adds =
-        own.grants().stream().filter(Grant::isOpen).map(grant -> grant.place().op());
     Set<Hash> missing =
-        api.missing("ops", Stream.concat(Stream.of(create), adds).distinct().toList());
+        api.missing("ops", Stream.concat(Stream.of(create), adds.stream()).distinct().toList());
     // Of a purged group it lacks all ops.
     return missing.isEmpty() ? isBackIn(group) : !missing.contains(create);
   }
@@ -119,16 +142,12 @@ final class LostJoins {
     if (known != null && known.group().isListed()) {
       return await(NetworkClient.of(client.plain()).tryToJoinListed(chat));
     }
-    Bytes link = links.child(chat.toHex()).read();
+    Optional<JoinLink> link = linkOf(chat);
     if (link.isEmpty()) {
       return false;
     }
     try {
-      await(
-          LinkClient.of(client.plain())
-              .joinAgain(
-                  JoinLink.parse(new String(link.view(), StandardCharsets.UTF_8)),
-                  this::isStillIn));
+      await(LinkClient.of(client.plain()).joinAgain(link.get(), this::isStillIn));
       return true;
     } catch (LinkRefusedException e) {
       // An unknown link may be lost too, and come back with the ops that the members hand back.
@@ -142,7 +161,7 @@ final class LostJoins {
   /** She may have left the group by whose link she came into the network. */
   private boolean isStillIn(Hash group) {
     GroupState known = client.knownGroupState(group);
-    return !links.child(group.toHex()).read().isEmpty()
+    return linkOf(group).isPresent()
         && (known == null || known.membership(client.plain().address()).isMember());
   }
 }

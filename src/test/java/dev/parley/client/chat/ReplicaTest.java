@@ -10,10 +10,13 @@ import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -93,6 +96,32 @@ class ReplicaTest {
 
     assertThat(await(ben.chat.conversations(InboxFilter.ALL, 10, null)).page().conversations())
         .noneMatch(row -> row.recipient().equals(crew));
+  }
+
+  @Test
+  void a_node_that_lacks_a_new_add_does_not_take_the_group_from_the_list() throws IOException {
+    Recipient.Group crew = (Recipient.Group) ada.createsGroup(ben);
+    await(ben.chat.fetchAll());
+    await(ada.chat.groups().remove(crew.chat(), ben.address));
+    ben.chat.reader().sync.arrived(new LiveEvent.GroupChange(null, newestOp(crew), null));
+    await(ada.chat.groups().setTitle(crew.chat(), "Without Ben"));
+    copyWhileStopped("node", "backup");
+    await(ada.chat.groups().add(crew.chat(), ben.address, Role.MEMBER));
+    MemberOp add = newestOp(crew);
+    copyWhileStopped("backup", "node");
+
+    // The stream is at a node that has the add, and the requests go to one that lacks it.
+    ben.chat.reader().sync.arrived(new LiveEvent.GroupChange(null, add, Role.MEMBER));
+    await(ben.chat.group(crew.chat()).otherwiseEmpty());
+
+    assertThat(ben.storage.chats().get(crew).isRemoved).isFalse();
+  }
+
+  private MemberOp newestOp(Recipient.Group group) {
+    await(ada.chat.encrypted().readGroup(group.chat()));
+    return ada.chat.encrypted().knownGroupOps(group.chat()).stream()
+        .max(Comparator.comparingLong(MemberOp::hlc))
+        .orElseThrow();
   }
 
   @Test
