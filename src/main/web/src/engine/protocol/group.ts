@@ -60,6 +60,8 @@ export interface GroupState {
   readonly hasLinks: boolean;
   /** The ids of the ops that count, the oldest first. */
   readonly counting: ReadonlySet<string>;
+  /** The ids of the ops that end a grant. A member's leave does so, although it is not among the ops that count. */
+  readonly ends: ReadonlySet<string>;
   /** The ids of the ops whose ancestors are all present. */
   readonly complete: ReadonlySet<string>;
 }

@@ -77,9 +77,8 @@ export class Roster {
         if (events.some(successorIn) || !(await this.tables.group.read(id))) return false;
         const { ops } = await this.groups.arrived(id, events);
         const state = resolved(ops);
-        const ends = new Set(state?.grants.map(({ endedBy }) => endedBy?.op_id));
         await this.derive(id);
-        return events.every(({ op_id }) => state?.counting.has(op_id) || ends.has(op_id));
+        return events.every(({ op_id }) => state?.counting.has(op_id) || state?.ends.has(op_id));
       }));
     if (!events.every(({ role }) => role === 'invitation')) await this.network.refreshIfPrivate();
     if (events.some(({ op, terms }) => op === 'configure' && terms)) this.configures.value++;

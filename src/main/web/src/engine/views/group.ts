@@ -143,10 +143,8 @@ export class GroupView {
     if (!state) return [];
     const since = isBeginning ? '0' : (from ?? '0');
     const isBeforeUser = this.isBeforeUser(state);
-    // A member's leave ends a membership, although it is not among the ops that count.
-    const ends = new Set(state.memberships.map(({ endedBy }) => endedBy?.op === 'remove' && endedBy.op_id));
     return this.ops.value
-      .filter(({ op_id }) => state.counting.has(op_id) || ends.has(op_id))
+      .filter(({ op, op_id }) => state.counting.has(op_id) || (op === 'remove' && state.ends.has(op_id)))
       .filter(op => compareHlc(op.hlc, since) >= 0 && !isBeforeUser(op))
       .filter(op => until === undefined || compareHlc(op.hlc, until) <= 0)
       .flatMap(op => this.show(op, state));
