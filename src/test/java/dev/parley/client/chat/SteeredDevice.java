@@ -3,10 +3,10 @@ package dev.parley.client.chat;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.chat.interactive.InteractiveModel;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
-import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.SteeredHttp;
@@ -499,13 +499,9 @@ final class SteeredDevice implements ChatModel.Listener {
     joinDue();
   }
 
-  /** The node of a listed group removes the user while it lacks her join of the network. */
   @Override
   public void applied(ChatEvent event) {
-    if (event instanceof ChatEvent.Other it
-        && it.event() instanceof GroupChange change
-        && change.standing() == null
-        && !change.author().equals(client.address())) {
+    if (InteractiveModel.mayMakeGroupsDue(event, client.address())) {
       joinDue();
     }
   }

@@ -211,15 +211,20 @@ public abstract class InteractiveModel implements ChatModel.Listener {
     joinDue();
   }
 
-  /** A group becomes due when it is named for everyone, or when its node has removed the user. */
   @Override
   public void applied(ChatEvent event) {
-    if (event instanceof ChatEvent.Other it && it.event() instanceof GroupChange change) {
-      boolean isRemoval = change.standing() == null && !change.author().equals(self);
-      if (change.isOfNetwork() ? change.op().type() == OpType.CONFIGURE : isRemoval) {
-        joinDue();
-      }
+    if (mayMakeGroupsDue(event, self)) {
+      joinDue();
     }
+  }
+
+  /** A group becomes due when it is named for everyone, or when its node has removed the user. */
+  public static boolean mayMakeGroupsDue(ChatEvent event, Address user) {
+    return event instanceof ChatEvent.Other it
+        && it.event() instanceof GroupChange change
+        && (change.isOfNetwork()
+            ? change.op().type() == OpType.CONFIGURE
+            : change.standing() == null && !change.author().equals(user));
   }
 
   /** If it fails, the next connection tries again. */
