@@ -261,7 +261,9 @@ class RoomVerdict {
     if (!row) return;
     const { record } = this.world;
     // A device whose join was lost joins again by itself, and its user's membership begins anew.
-    const mayBeRepeated = (change: Change) => change.device.person === change.person && record.mayHaveLost(change);
+    // It needs the link by which she came, unless the group is listed.
+    const mayBeRepeated = (change: Change) =>
+      (this.room.isListed || change.device.person === change.person) && record.mayHaveLost(change);
     const isAfterJoin = (text: Text) =>
       !this.room.changes.some(
         one => one.person === device.person && (one.time > text.time - MINUTE || mayBeRepeated(one)),
