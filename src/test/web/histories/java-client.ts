@@ -1,6 +1,6 @@
 /** The Java client as the terminal uses it. `SteeredDevice.java` is the other side. */
 import { type Address, type ChatId, type Problem, Refusal } from 'model';
-import { App, type OpenChat, type Row, type Shown, type WholeChat } from './app';
+import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
 import type { Device } from './device';
 
 /** What the client shows without being asked. */
@@ -31,6 +31,8 @@ type LoadedChat = Pick<OpenChat, 'title' | 'hasTimer' | 'members'> & {
 export class JavaClient extends App {
   private state: State = { connection: 'connecting', isFetching: false, problems: [], rows: {} };
   private readonly id: number;
+  /** A program that dies just after it has told of a refusal leaves the text in the outbox, so the next tells again. */
+  private readonly refusedEarlier = new Set(this.device.refused.map(nameIn));
 
   constructor(device: Device) {
     super(device);
@@ -57,7 +59,7 @@ export class JavaClient extends App {
     const { device } = this;
     if (this.isDead) return;
     this.state = state ?? this.state;
-    if (refused) device.refused.push(refused);
+    if (refused && !this.refusedEarlier.has(nameIn(refused))) device.refused.push(refused);
     if (notice) device.world.tell(`${device.name} ${notice}`, { device });
     if (error) device.world.errors.push({ device, error });
     if (hasDied) device.kill();
