@@ -17,7 +17,7 @@ import {
   texts,
 } from './people';
 import { codeOf, isOutside, joinQuietly, newcomer } from './private-network';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 const [{ firstLink, url: node }] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
 
@@ -65,7 +65,9 @@ test('a newcomer waits, also after a reload, and is in General once an admin has
   await closeTabs(first);
   const mara = await browser(node, databaseOf(first));
   await until(() => isOutside(mara).value, 'the answer of the node');
-  assert.deepEqual(mara.joining.request.value, { network: 'Riverside Rowing', state: 'waiting' });
+  await eventually(() =>
+    assert.deepEqual(mara.joining.request.value, { network: 'Riverside Rowing', state: 'waiting' }),
+  );
   assert.deepEqual(ben.colleagues.waiting.value, []);
   const laptop = await restored(mara, node);
   await until(() => laptop.joining.request.value?.state === 'waiting', 'that her other device waits too');

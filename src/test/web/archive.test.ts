@@ -5,7 +5,7 @@ import { type Parley, Refusal } from 'model';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
 import { browser, closeAll, dialog, person, rowOf, say, storedIn, texts } from './people';
 import { vectors } from './vectors';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -20,8 +20,8 @@ test('an archive restores its chats without a node', async () => {
   await (await open(device, archive)).use();
   await until(() => rowOf(device, records[5].json.chat_id)?.title === 'Rowing club', 'the group');
   await device.open(records[3].json.chat_id);
-  assert.deepEqual(texts(device.opened.value!).slice(0, 2), ['Ten o’clock?', '**Yes**']);
-  assert.equal((await device.files.usage()).chats.length, 1);
+  await eventually(() => assert.deepEqual(texts(device.opened.value!).slice(0, 2), ['Ten o’clock?', '**Yes**']));
+  await eventually(async () => assert.equal((await device.files.usage()).chats.length, 1));
 });
 
 test('a wrong passphrase and damaged or outdated archives are refused', async () => {

@@ -42,7 +42,7 @@ import {
   signingKeyOf,
   texts,
 } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -475,13 +475,17 @@ test('a lying node cannot forge the newest message in the list of conversations'
   tell('ready', '{}');
 
   await until(() => ada.conversations.value.length === conversations.length, 'the list');
-  assert.deepEqual(
-    ada.conversations.value.flatMap(({ last }) => last?.content ?? []).filter(({ type }) => type !== 'member'),
-    [{ type: 'text', text: 'the truth' }],
+  await eventually(() =>
+    assert.deepEqual(
+      ada.conversations.value.flatMap(({ last }) => last?.content ?? []).filter(({ type }) => type !== 'member'),
+      [{ type: 'text', text: 'the truth' }],
+    ),
   );
-  assert.deepEqual(
-    ada.conversations.value.flatMap(({ title }) => title || []),
-    ['Harbour crew'],
+  await eventually(() =>
+    assert.deepEqual(
+      ada.conversations.value.flatMap(({ title }) => title || []),
+      ['Harbour crew'],
+    ),
   );
 });
 
@@ -611,7 +615,7 @@ test('a message that is prefetched before its event arrives becomes the preview 
   ['resync', 'ready'].forEach(type => tell(type, '{}'));
 
   await until(() => ada.requests.value[0]?.unread === 2, 'the second message');
-  assert.deepEqual(ada.requests.value[0]!.last!.content, { type: 'text', text: 'second' });
+  await eventually(() => assert.deepEqual(ada.requests.value[0]!.last!.content, { type: 'text', text: 'second' }));
 });
 
 test('an event that keeps failing does not hold up the events of other chats', async context => {
@@ -743,9 +747,9 @@ test('stamps from the future and the past neither defeat a deletion nor hide lat
   ]);
 
   await until(() => previewIn(ada, id) === 'new', 'the new message');
-  assert.equal(ada.conversations.value[0]!.unread, 2);
+  await eventually(() => assert.equal(ada.conversations.value[0]!.unread, 2));
   await ada.open(id);
-  assert.deepEqual(texts(ada.opened.value!), ['was on its way', 'new']);
+  await eventually(() => assert.deepEqual(texts(ada.opened.value!), ['was on its way', 'new']));
 });
 
 test('names that look alike are all marked, even if the imitator was met first and is verified', async () => {

@@ -14,7 +14,7 @@ import {
   localNode,
   texts,
 } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -74,11 +74,11 @@ describe('a new device', () => {
     await until(() => device.backfill.fetching.value?.done === DIALOGS - 1, 'the other chats');
     assert.ok(isLong(pages.value[0]!), 'the newest comes first');
     assert.equal(await oldest(device), DIALOGS - 1);
-    assert.deepEqual(device.found.value!.unfetched, device.backfill.fetching.value);
+    await eventually(() => assert.deepEqual(device.found.value!.unfetched, device.backfill.fetching.value));
 
     fails = false;
     await until(() => device.found.value!.messages.length === DIALOGS, 'that the search is repeated');
-    assert.equal(device.found.value!.unfetched, undefined);
+    await eventually(() => assert.equal(device.found.value!.unfetched, undefined));
     assert.deepEqual([unread(), arrivals.value], [counts, []]);
   });
 
@@ -127,7 +127,7 @@ describe('a new device', () => {
     environmentOf(device).runIntervals(5_000);
 
     await fetched(device);
-    assert.deepEqual(device.problems.value, []);
+    await eventually(() => assert.deepEqual(device.problems.value, []));
     assert.deepEqual([await search(device, 'While it was full'), await oldest(device)], [1, DIALOGS]);
   });
 

@@ -15,7 +15,7 @@ import {
   say,
   texts,
 } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -46,11 +46,13 @@ describe('a blocked user', () => {
       );
     }
     await until(() => arrivals.value.length > 0, 'the message of Cem');
-    assert.equal(ada.conversations.value.find(({ id }) => id === together)!.unread, 1);
+    await eventually(() => assert.equal(ada.conversations.value.find(({ id }) => id === together)!.unread, 1));
     await ada.open(together);
-    assert.deepEqual(
-      texts(ada.opened.value!).filter(text => text !== 'member'),
-      ['good morning'],
+    await eventually(() =>
+      assert.deepEqual(
+        texts(ada.opened.value!).filter(text => text !== 'member'),
+        ['good morning'],
+      ),
     );
     assert.deepEqual(
       arrivals.value.map(({ message }) => message.author.address),
@@ -79,7 +81,7 @@ describe('a blocked user', () => {
     );
     await ada.people.unblock(ben.me.value!.address);
     assert.deepEqual([ada.hidden.value.length, ada.blocked.value.length], [0, 0]);
-    assert.ok(texts(ada.opened.value!).includes('buy now'));
+    await eventually(() => assert.ok(texts(ada.opened.value!).includes('buy now')));
   });
 
   test('has no preview and no unread messages in the list, also after a long absence', async () => {
@@ -97,7 +99,7 @@ describe('a blocked user', () => {
     await say(atCem, 'good night');
     await say(atBen, 'written offline');
     const again = await afterLongAbsence(ada);
-    assert.deepEqual([previewIn(again, group), rowOf(again, group)!.unread], ['good night', 2]);
+    await eventually(() => assert.deepEqual([previewIn(again, group), rowOf(again, group)!.unread], ['good night', 2]));
   });
 
   test('has no name in a group, and no line for a new title', async () => {
@@ -114,7 +116,7 @@ describe('a blocked user', () => {
     await ada.people.block(ben.me.value!.address);
 
     assert.deepEqual(lines(), ['/member', '/member']);
-    assert.equal(ada.opened.value!.conversation.value.title, 'Call me');
-    assert.equal(ada.blocked.value[0]!.name, 'Ben');
+    await eventually(() => assert.equal(ada.opened.value!.conversation.value.title, 'Call me'));
+    await eventually(() => assert.equal(ada.blocked.value[0]!.name, 'Ben'));
   });
 });

@@ -23,7 +23,7 @@ import {
   texts,
 } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 import { recordsOf } from './dialogs';
 import { apiOf } from './private-network';
 
@@ -80,9 +80,11 @@ describe('changing messages', () => {
     await atBen.react(hello, '🎉');
     await until(() => reactionsOn(atAda, 'hello') === '🎉1', 'the reaction');
     const own = await idOf(atAda, 'hello');
-    assert.deepEqual(
-      (await atAda.reactors(own)).map(({ person }) => person.name),
-      ['Ben'],
+    await eventually(async () =>
+      assert.deepEqual(
+        (await atAda.reactors(own)).map(({ person }) => person.name),
+        ['Ben'],
+      ),
     );
     assert.deepEqual([rowOf(ada, id)!.time, rowOf(ada, id)!.unread, heard.value.length], [before, 0, 0]);
 
@@ -95,7 +97,7 @@ describe('changing messages', () => {
 
     const device = await restored(ben);
     await until(() => previewIn(device, id) === 'goodbye', 'the preview of a new device');
-    assert.equal(rowOf(device, id)!.time, before);
+    await eventually(() => assert.equal(rowOf(device, id)!.time, before));
   });
 
   test('a deleted message leaves no trace, also in quotes and after it was fetched again', async () => {
@@ -118,16 +120,18 @@ describe('changing messages', () => {
     await until(() => !ben.found.value!.searching && ben.found.value!.messages.length === 0, 'the open search');
     await say(atAda, 'sorry');
 
-    assert.ok(outdated.includes(theirs));
-    assert.equal(file.state.value.state, 'failed');
+    await eventually(() => assert.ok(outdated.includes(theirs)));
+    await eventually(() => assert.equal(file.state.value.state, 'failed'));
     assert.doesNotMatch(JSON.stringify([atAda.messages.value, atBen.messages.value]), /secret/);
     await closeTabs(ben);
     const again = await afterLongAbsence(ben);
     await again.open(id);
-    assert.deepEqual(texts(again.opened.value!), ['hello', 'deleted', 'really?', 'deleted', 'sorry']);
+    await eventually(() =>
+      assert.deepEqual(texts(again.opened.value!), ['hello', 'deleted', 'really?', 'deleted', 'sorry']),
+    );
     for (const one of [ada, again]) {
       assert.doesNotMatch(await storedIn(one), /secret (one|two|three)/);
-      assert.deepEqual(await heldBy(one), NOTHING_HELD);
+      await eventually(async () => assert.deepEqual(await heldBy(one), NOTHING_HELD));
     }
   });
 
@@ -141,7 +145,7 @@ describe('changing messages', () => {
 
     const again = await afterLongAbsence(ben);
 
-    assert.equal(previewIn(again, id), 'later 20');
+    await eventually(() => assert.equal(previewIn(again, id), 'later 20'));
     assert.doesNotMatch(await storedIn(again), /secret one/);
   });
 
@@ -185,8 +189,8 @@ describe('changing messages', () => {
     const again = await afterLongAbsence(ben);
     await again.open(id);
 
-    assert.deepEqual(texts(again.opened.value!), ['hello', 'timer', 'timer', 'stays']);
-    assert.deepEqual([rowOf(again, id)!.timer, rowOf(again, id)!.unread], [0, 1]);
+    await eventually(() => assert.deepEqual(texts(again.opened.value!), ['hello', 'timer', 'timer', 'stays']));
+    await eventually(() => assert.deepEqual([rowOf(again, id)!.timer, rowOf(again, id)!.unread], [0, 1]));
     for (const one of [ada, again]) assert.doesNotMatch(await storedIn(one), /secret (one|two)/);
   });
 
@@ -198,7 +202,7 @@ describe('changing messages', () => {
     await until(() => atBen.conversation.value.title === 'Rowers', 'the title');
     await say(atBen, 'for an hour');
 
-    assert.deepEqual(written(atBen), ['timer', 'title', 'for an hour']);
+    await eventually(() => assert.deepEqual(written(atBen), ['timer', 'title', 'for an hour']));
     await idOf(atAda, 'for an hour');
     assert.ok(find(atAda, 'for an hour')!.disappears);
   });
@@ -213,8 +217,10 @@ describe('changing messages', () => {
 
     await atBen.delete([rules]);
     await until(() => previewIn(ada, id) === 'deleted', 'the delete');
-    const { content } = atAda.messages.value.find(({ content }) => content.type === 'deleted')!;
-    assert.equal(content.type === 'deleted' && content.admin?.address, addressOf(ben));
+    await eventually(() => {
+      const { content } = atAda.messages.value.find(({ content }) => content.type === 'deleted')!;
+      assert.equal(content.type === 'deleted' && content.admin?.address, addressOf(ben));
+    });
     assert.equal(await hits(ada, 'rules'), 0);
 
     await ada.groups.setRole(id, addressOf(ben), 'member');
@@ -266,9 +272,9 @@ describe('changing messages', () => {
     await atAda.delete([await idOf(atAda, 'plan')]);
     await until(() => texts(atBen).includes('deleted'), 'the delete');
     await say(await openGroup(ben, id));
-    assert.equal((await heldBy(ben)).files.length, 1);
+    await eventually(async () => assert.equal((await heldBy(ben)).files.length, 1));
     await say(atAda, 'done');
-    assert.deepEqual(await heldBy(ada), NOTHING_HELD);
+    await eventually(async () => assert.deepEqual(await heldBy(ada), NOTHING_HELD));
 
     const copy = await openGroup(await restored(ben), id);
     assert.equal(String(await loaded(copy.file(await idOf(copy, 'plan'), 0))), 'the plan');

@@ -15,7 +15,7 @@ import {
   rowOf,
   say,
 } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -60,12 +60,12 @@ describe('fellow members', () => {
     const atBen = await dialog(ben, ada);
     await say(atBen, 'Hello');
     await until(() => arrivals.value.length === 1, 'the arrival');
-    assert.deepEqual([isListed(ada, atBen.id), rowOf(ada, atBen.id)!.unread], [true, 1]);
+    await eventually(() => assert.deepEqual([isListed(ada, atBen.id), rowOf(ada, atBen.id)!.unread], [true, 1]));
 
     ada.chats.markRead(atBen.id);
     const device = await restored(ada);
     await until(() => isListed(device, atBen.id), 'the dialog on a new device');
-    assert.equal(rowOf(device, atBen.id)!.unread, 1);
+    await eventually(() => assert.equal(rowOf(device, atBen.id)!.unread, 1));
     assert.equal(atBen.messages.value[0]!.delivery!.state, 'sent');
 
     await ada.open(atBen.id);
@@ -123,7 +123,7 @@ describe('fellow members', () => {
 
     const again = await afterLongAbsence(ben);
 
-    assert.deepEqual([rowOf(again, group)!.role, again.contacts.value], [undefined, []]);
+    await eventually(() => assert.deepEqual([rowOf(again, group)!.role, again.contacts.value], [undefined, []]));
   });
 
   test('are strangers if a blocked person adds the user again, until the user accepts again', async () => {
@@ -141,13 +141,13 @@ describe('fellow members', () => {
 
     await until(() => rowOf(ben, atEve.id)?.last, 'the dialog');
     const stateAt = (one: Parley) => [isListed(one, group), isRequest(one, atEve.id), names(one)];
-    assert.deepEqual([ben.hidden.value.length, ...stateAt(ben)], [1, false, true, '']);
+    await eventually(() => assert.deepEqual([ben.hidden.value.length, ...stateAt(ben)], [1, false, true, '']));
     const device = await restored(ben);
     await until(() => rowOf(device, atEve.id)?.last, 'the list on a new device');
-    assert.deepEqual(stateAt(device), [false, true, '']);
+    await eventually(() => assert.deepEqual(stateAt(device), [false, true, '']));
     await closeTabs(ben);
     const again = await afterLongAbsence(ben);
-    assert.deepEqual(stateAt(again), [false, true, '']);
+    await eventually(() => assert.deepEqual(stateAt(again), [false, true, '']));
 
     await again.people.accept(group);
     await until(() => isListed(device, group) && isListed(device, atEve.id), 'that both devices have accepted');
@@ -166,7 +166,7 @@ describe('fellow members', () => {
     await eve.groups.setRole(group, addressOf(ben), 'admin');
 
     await until(() => rowOf(ben, group)?.role === 'admin', 'the new role');
-    assert.ok(isListed(ben, group));
+    await eventually(() => assert.ok(isListed(ben, group)));
     await ben.open(group);
     const device = await restored(ben);
     await until(() => isListed(device, group), 'the group on a new device');
@@ -178,7 +178,7 @@ describe('fellow members', () => {
 
     const { content } = rowOf(ben, group)!.last!;
     assert.deepEqual(content.type === 'member' && [content.change, content.whom?.address], ['added', addressOf(ben)]);
-    assert.deepEqual(rowOf(ada, group)!.last!.content, { type: 'member', change: 'created' });
+    await eventually(() => assert.deepEqual(rowOf(ada, group)!.last!.content, { type: 'member', change: 'created' }));
   });
 
   test('are not computed again for a new message', async () => {

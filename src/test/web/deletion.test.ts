@@ -19,7 +19,7 @@ import {
   storedIn,
   texts,
 } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -87,8 +87,10 @@ describe('deleting a chat', () => {
     deletion.undo();
 
     await until(() => texts(atBen).includes('unsent'), 'the message');
-    const { draft, pinned, unread } = rowOf(ada, id)!;
-    assert.deepEqual({ draft, pinned, unread }, { draft: 'draft', pinned: true, unread: 1 });
+    await eventually(() => {
+      const { draft, pinned, unread } = rowOf(ada, id)!;
+      assert.deepEqual({ draft, pinned, unread }, { draft: 'draft', pinned: true, unread: 1 });
+    });
     assert.deepEqual(await wholeChat(ada, id), ['old question', 'old answer', 'unsent']);
   });
 
@@ -131,7 +133,7 @@ describe('deleting a chat', () => {
 
     const again = await afterLongAbsence(ada);
 
-    assert.equal(rowOf(again, id)!.unread, 1);
+    await eventually(() => assert.equal(rowOf(again, id)!.unread, 1));
     assert.deepEqual(await wholeChat(again, id), ['new']);
   });
 
@@ -146,7 +148,7 @@ describe('deleting a chat', () => {
     await until(() => device.contacts.value[0]?.name === 'Ben', 'that Ben is still a contact');
     await say(await dialog(device, ben), 'new');
     assert.deepEqual(await wholeChat(device, id), ['new']);
-    assert.equal(rowOf(device, id)!.unread, 0);
+    await eventually(() => assert.equal(rowOf(device, id)!.unread, 0));
   });
 
   test('does not accept a request, and sends no read receipt', async () => {

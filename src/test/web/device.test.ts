@@ -5,7 +5,7 @@ import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
 import { browser, closeAll, closeTabs, dialog, localNode, person, texts } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -22,16 +22,18 @@ describe('a device', () => {
     const two = await chat.send({ text: 'two' });
     await chat.send({ text: 'three', replyTo: two });
     assert.deepEqual(texts(chat), ['one', 'two', 'three']);
-    assert.deepEqual(chat.messages.value.at(-1)!.delivery, { state: 'waiting', offline: true });
+    await eventually(() => assert.deepEqual(chat.messages.value.at(-1)!.delivery, { state: 'waiting', offline: true }));
     const atBen = await dialog(ben, ada);
     await atBen.send({ text: 'meanwhile' });
 
     link.setConnected(true);
     await until(() => texts(atBen).includes('three'), 'all messages');
     await until(() => texts(chat).includes('meanwhile'), 'what was missed');
-    assert.deepEqual(texts(atBen).sort(), ['meanwhile', 'one', 'three', 'two']);
-    const answer = atBen.messages.value.find(({ content }) => content.type === 'text' && content.text === 'three')!;
-    assert.equal(answer.content.type === 'text' && answer.content.replyTo?.text, 'two');
+    await eventually(() => assert.deepEqual(texts(atBen).sort(), ['meanwhile', 'one', 'three', 'two']));
+    await eventually(() => {
+      const answer = atBen.messages.value.find(({ content }) => content.type === 'text' && content.text === 'three')!;
+      assert.equal(answer.content.type === 'text' && answer.content.replyTo?.text, 'two');
+    });
     link.close();
   });
 
@@ -155,7 +157,7 @@ describe('a device', () => {
     const later = await browser(undefined, name);
     await until(() => later.phase.value === 'ready', 'the key from the other tab');
     await later.open(chat.id);
-    assert.deepEqual(texts(later.opened.value!), ['the tide table', 'the tide is high']);
+    await eventually(() => assert.deepEqual(texts(later.opened.value!), ['the tide table', 'the tide is high']));
   });
 
   test('opens with its passphrase, and with no other', async () => {

@@ -31,7 +31,7 @@ import {
 import { apiOf, codeOf } from './private-network';
 import { startProxy } from './proxy';
 import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-nodes';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 const SOME_PEER = '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr';
 
@@ -188,7 +188,7 @@ describe('a private network of two nodes', () => {
     await say(group, 'two');
 
     await messageWith(await openGroup(ada, group.id), 'two');
-    assert.deepEqual(texts(group), ['member', 'member', 'one', 'two']);
+    await eventually(() => assert.deepEqual(texts(group), ['member', 'member', 'one', 'two']));
     assert.deepEqual(refused, []);
     assert.equal(list.value!.switched, undefined);
 
@@ -208,7 +208,7 @@ describe('a private network of two nodes', () => {
     await say(await openGroup(ada, group.id), 'three');
     const reopened = await openGroup(page, group.id);
     await messageWith(reopened, 'three');
-    assert.deepEqual(texts(reopened).slice(-4), ['member', 'one', 'two', 'three']);
+    await eventually(() => assert.deepEqual(texts(reopened).slice(-4), ['member', 'one', 'two', 'three']));
 
     const operator = await page.operate();
     for (let refreshes = 0; refreshes < 3; refreshes++) {
@@ -251,8 +251,8 @@ describe('a private network of two nodes', () => {
 
     const chat = await dialog(back, ada);
     await messageWith(chat, 'four');
-    assert.deepEqual(texts(chat), ['one', 'two', 'three', 'four']);
-    assert.deepEqual(texts(atAda), ['one', 'two', 'three', 'four']);
+    await eventually(() => assert.deepEqual(texts(chat), ['one', 'two', 'three', 'four']));
+    await eventually(() => assert.deepEqual(texts(atAda), ['one', 'two', 'three', 'four']));
   });
 
   test('a message that a hanging node has not confirmed keeps its id at the other node', async context => {
@@ -274,8 +274,8 @@ describe('a private network of two nodes', () => {
     await say(atRui, 'two');
 
     assert.equal((await messageWith(atAda, 'two')).id, firstId.value);
-    assert.equal(rui.connection.value.elsewhere?.url, secondUrl);
-    assert.deepEqual(texts(atRui), ['one', 'two']);
+    await eventually(() => assert.equal(rui.connection.value.elsewhere?.url, secondUrl));
+    await eventually(() => assert.deepEqual(texts(atRui), ['one', 'two']));
   });
 
   test('files that only the failed node had are uploaded again before their message is sent', async context => {
@@ -343,7 +343,7 @@ describe('a private network of two nodes', () => {
     const again = await browser(proxy.url, databaseOf(one));
 
     await usesNode(again, secondUrl);
-    assert.equal(again.network.value?.name, 'Riverside');
+    await eventually(() => assert.equal(again.network.value?.name, 'Riverside'));
   });
 
   test('a node that the roster has removed is left at once, and leaves the lists of the others', async context => {

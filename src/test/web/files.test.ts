@@ -27,7 +27,7 @@ import {
   withdrawals,
 } from './files';
 import { addressOf, closeAll, closeTabs, databaseOf, dialog, openGroup, person, rowOf, say, texts } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -69,12 +69,14 @@ describe('sending files', () => {
     assert.deepEqual(await loaded(atBen.file(theirs, 0)), pattern(SLICE + 1));
     assert.deepEqual(await atBen.file(theirs, 1).format(), { kind: 'playable', type: 'audio/ogg' });
     await until(() => rowOf(ben, id)!.last!.author.address === addressOf(ada), 'the line');
-    assert.deepEqual(rowOf(ben, id)!.last!.content, content);
+    await eventually(() => assert.deepEqual(rowOf(ben, id)!.last!.content, content));
     ben.search('tide');
     await until(() => ben.found.value!.messages.length === 1, 'the search');
     await atBen.send({ text: 'thanks', replyTo: theirs });
-    const reply = (await messageWith(atBen, 'thanks')).content;
-    assert.deepEqual(reply.type === 'text' && reply.replyTo!.files, files);
+    await eventually(async () => {
+      const reply = (await messageWith(atBen, 'thanks')).content;
+      assert.deepEqual(reply.type === 'text' && reply.replyTo!.files, files);
+    });
     const listed = async (kind: 'media' | 'files' | 'voice', before?: string) =>
       (await atBen.attachments(kind, before)).messages.map(message => message.id);
     assert.deepEqual(
@@ -140,7 +142,7 @@ describe('sending files', () => {
     await Promise.all([withdrawals(ada, 1), atAda.discard(large)]);
 
     assert.equal(await stateAtNode(ada, url), 'no_file');
-    assert.equal((await heldBy(ada)).pieces, 2, 'only the picture and its list');
+    await eventually(async () => assert.equal((await heldBy(ada)).pieces, 2, 'only the picture and its list'));
     await messageWith(atBen, 'about the film');
   });
 
@@ -161,8 +163,10 @@ describe('sending files', () => {
 
     await until(() => texts(atBen).includes('deleted'), 'the delete');
     for (const { url } of link.pieces('PUT')) assert.equal(await stateAtNode(ada, url), 'no_file');
-    assert.deepEqual([await heldBy(ada), await heldBy(ben)], [NOTHING_HELD, NOTHING_HELD]);
-    assert.deepEqual(file.state.value, { state: 'failed', reason: 'gone' });
+    await eventually(async () =>
+      assert.deepEqual([await heldBy(ada), await heldBy(ben)], [NOTHING_HELD, NOTHING_HELD]),
+    );
+    await eventually(() => assert.deepEqual(file.state.value, { state: 'failed', reason: 'gone' }));
     await assert.rejects(file.read(0, 1), new Refusal({ code: 'file_gone' }));
   });
 

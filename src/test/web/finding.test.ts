@@ -9,7 +9,7 @@ import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
 import { env } from './environment';
 import { addressOf, browser, closeAll, dialog, localNode, openGroup, person, rowOf, say, texts } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 import { recordsOf } from './dialogs';
 import { apiOf } from './private-network';
 
@@ -112,12 +112,12 @@ describe('finding messages', () => {
 
     const chat = await openGroup(device, id);
     await until(() => texts(chat).includes('missing'), 'the line');
-    assert.deepEqual(shown(chat), ['one', 'two', 'missing', 'three', 'four']);
+    await eventually(() => assert.deepEqual(shown(chat), ['one', 'two', 'missing', 'three', 'four']));
 
     withholds = false;
     const again = await openGroup(device, id);
     await until(() => texts(again).includes('withheld'), 'the message');
-    assert.deepEqual(shown(again), ['one', 'two', 'withheld', 'three', 'four']);
+    await eventually(() => assert.deepEqual(shown(again), ['one', 'two', 'withheld', 'three', 'four']));
   });
 
   test('a node with endless pages cannot keep a jump busy', async t => {

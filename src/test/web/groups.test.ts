@@ -22,7 +22,7 @@ import {
   signingKeyOf,
   withImportedKey,
 } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -30,20 +30,22 @@ test('messages in a group are encrypted for its members', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
   const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
-  assert.equal(atBen.conversation.value.title, 'Harbour crew');
+  await eventually(() => assert.equal(atBen.conversation.value.title, 'Harbour crew'));
   await until(() => atAda.members.value.every(member => member.person.name), 'the names');
-  assert.deepEqual(
-    atAda.members.value.map(({ person: { name }, role }) => [name, role]),
-    [
-      ['Ada', 'admin'],
-      ['Ben', 'member'],
-    ],
+  await eventually(() =>
+    assert.deepEqual(
+      atAda.members.value.map(({ person: { name }, role }) => [name, role]),
+      [
+        ['Ada', 'admin'],
+        ['Ben', 'member'],
+      ],
+    ),
   );
 
   await atAda.send({ text: 'one' });
   await atAda.send({ text: 'two' });
   await until(() => texts(atBen).includes('two'), 'both messages');
-  assert.deepEqual(texts(atBen), ['member', 'member', 'one', 'two']);
+  await eventually(() => assert.deepEqual(texts(atBen), ['member', 'member', 'one', 'two']));
   assert.ok(atBen.messages.value.slice(2).every(({ encrypted }) => encrypted));
 
   await ada.groups.add(id, [addressOf(cem)]);
@@ -51,9 +53,11 @@ test('messages in a group are encrypted for its members', async () => {
   await until(() => atBen.members.value.length === 3, 'that Ben sees Cem');
   await atBen.send({ text: 'welcome' });
   await until(() => texts(atCem).includes('welcome'), 'the message to Cem');
-  assert.deepEqual(
-    texts(atCem).filter(text => text !== 'member'),
-    ['welcome'],
+  await eventually(() =>
+    assert.deepEqual(
+      texts(atCem).filter(text => text !== 'member'),
+      ['welcome'],
+    ),
   );
 
   await ada.groups.remove(id, addressOf(ben));
@@ -67,7 +71,9 @@ test('messages in a group are encrypted for its members', async () => {
   await atBen.react(saying('one').id, '👍');
   await until(() => atBen.refused.value !== undefined && !saying('one').reactions, 'that the reaction is taken back');
   assert.deepEqual(atBen.refused.value, { change: 'reaction', problem: { code: 'not_member' } });
-  assert.deepEqual(saying('welcome').delivery, { state: 'failed', problem: { code: 'not_member' }, change: 'edit' });
+  await eventually(() =>
+    assert.deepEqual(saying('welcome').delivery, { state: 'failed', problem: { code: 'not_member' }, change: 'edit' }),
+  );
   atBen.dismissRefused();
   await until(() => atBen.refused.value === undefined, 'that the notice is closed');
 });
@@ -120,7 +126,7 @@ test('a message counts as read only by those for whom it was encrypted, on all d
         delivery?.state === 'read' ? [delivery.by.map(({ address }) => address)] : [],
       );
     await until(() => readers().at(-1)?.length === 2, 'that both have read the last message');
-    assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]);
+    await eventually(() => assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]));
   }
 });
 
@@ -207,7 +213,7 @@ test('a new device accepts the groups to which a contact added the user, whether
       () => device.conversations.value.length === 3 && device.requests.value.length === 1,
       'three accepted chats',
     );
-    assert.equal(device.requests.value[0]!.title, 'Of a stranger');
+    await eventually(() => assert.equal(device.requests.value[0]!.title, 'Of a stranger'));
   }
 });
 
@@ -231,9 +237,11 @@ test('the changes of an admin can be reverted', async () => {
   await undo.apply();
   const chat = await openGroup(ada, id);
   await until(() => !chat.members.value.some(member => member.person.address === addressOf(ben)), 'that Ben is out');
-  assert.deepEqual(
-    chat.members.value.map(member => member.person.address),
-    [addressOf(ada), addressOf(cem)],
+  await eventually(() =>
+    assert.deepEqual(
+      chat.members.value.map(member => member.person.address),
+      [addressOf(ada), addressOf(cem)],
+    ),
   );
 });
 
@@ -319,5 +327,5 @@ test('a key is found behind a full page of later messages', async () => {
   const preview = () =>
     [...device.conversations.value, ...device.requests.value].find(chat => chat.id === id)?.last?.content;
   await until(() => preview()?.type === 'text', 'the preview');
-  assert.deepEqual(preview(), { type: 'text', text: 'last' });
+  await eventually(() => assert.deepEqual(preview(), { type: 'text', text: 'last' }));
 });

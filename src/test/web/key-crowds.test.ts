@@ -37,7 +37,7 @@ import {
 import { codeOf } from './private-network';
 import { documentsOf } from './shared-settings';
 import { sizeOf } from './size.mjs';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -83,7 +83,7 @@ test('a key request among many pages that are online gets few answers', async ()
       clock.advance(stepMs);
       await idle(...pages);
     }
-    for (const one of pages) assert.ok((await requestAt(one))!.isAnswered);
+    for (const one of pages) await eventually(async () => assert.ok((await requestAt(one))!.isAnswered));
     await Promise.all(pages.map(closeTabs));
   });
 

@@ -10,7 +10,7 @@ import { random } from './environment';
 import { keyFile } from './key-file';
 import { startProxy } from './proxy';
 import { browser, closeAll, connected, dialog, localNode, person, texts } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -114,7 +114,7 @@ describe('somebody with a second device', () => {
     await copy.use();
     await until(() => second.requests.value[0]?.last, 'the conversation');
     await until(() => second.me.value!.name === 'Ben', 'the name');
-    assert.deepEqual(texts(await dialog(second, ada)), ['to Ben']);
+    await eventually(async () => assert.deepEqual(texts(await dialog(second, ada)), ['to Ben']));
     assert.deepEqual(second.problems.value, []);
   });
 

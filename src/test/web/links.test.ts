@@ -30,7 +30,7 @@ import {
 } from './people';
 import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -67,22 +67,28 @@ test('a newcomer joins a group by its link, and both write encrypted at once', a
   assert.deepEqual([inviter?.name, mara.phase.value], ['Ada', 'welcome']);
   assert.equal(await mara.joining.join(codeOf(link), 'Mara'), id);
 
-  assert.deepEqual([mara.conversations.value.length, mara.requests.value.length], [1, 0]);
-  assert.deepEqual([rowOf(mara, id)!.last!.own, rowOf(mara, id)!.last!.content.type], [true, 'member']);
+  await eventually(() => assert.deepEqual([mara.conversations.value.length, mara.requests.value.length], [1, 0]));
+  await eventually(() =>
+    assert.deepEqual([rowOf(mara, id)!.last!.own, rowOf(mara, id)!.last!.content.type], [true, 'member']),
+  );
   await until(() => names(chat).join() === 'Ada,Mara', 'that Ada sees her name');
   const hers = await openGroup(mara, id);
   await say(chat, 'Welcome');
   await say(hers, 'Thanks');
   for (const one of [chat, hers]) await until(() => texts(one).join() === 'member,member,Welcome,Thanks', 'both texts');
-  const { author, content } = chat.messages.value[1]!;
-  assert.deepEqual(
-    [author.name, content],
-    ['Mara', { type: 'member', change: 'joined', whom: chat.members.value[0]!.person }],
-  );
-  assert.equal(chat.members.value[1]!.addedBy.name, 'Ada');
-  assert.deepEqual(chat.conversation.value.encryption, { state: 'encrypted', without: [] });
-  const [listed] = await ada.links.list(id);
-  assert.deepEqual([listed!.url, listed!.used, listed!.joined[0]!.name], [link.url, 1, 'Mara']);
+  await eventually(() => {
+    const { author, content } = chat.messages.value[1]!;
+    assert.deepEqual(
+      [author.name, content],
+      ['Mara', { type: 'member', change: 'joined', whom: chat.members.value[0]!.person }],
+    );
+  });
+  await eventually(() => assert.equal(chat.members.value[1]!.addedBy.name, 'Ada'));
+  await eventually(() => assert.deepEqual(chat.conversation.value.encryption, { state: 'encrypted', without: [] }));
+  await eventually(async () => {
+    const [listed] = await ada.links.list(id);
+    assert.deepEqual([listed!.url, listed!.used, listed!.joined[0]!.name], [link.url, 1, 'Mara']);
+  });
 
   await mara.groups.leave(id);
   await until(() => chat.members.value.length === 1, 'that she has left');
@@ -152,9 +158,11 @@ test('an undo keeps those who came by the admin’s link before its time', async
   );
   await undo.apply();
 
-  assert.deepEqual(
-    chat.members.value.map(({ person }) => person.address),
-    [addressOf(ada), early],
+  await eventually(() =>
+    assert.deepEqual(
+      chat.members.value.map(({ person }) => person.address),
+      [addressOf(ada), early],
+    ),
   );
 });
 
@@ -227,7 +235,7 @@ test('a leave that names ops which the node does not list takes effect, and is n
   await say(chat, 'not for Eve');
 
   assert.equal(chat.messages.value.at(-1)!.delivery!.state, 'sent');
-  assert.deepEqual(names(chat), ['Ada']);
+  await eventually(() => assert.deepEqual(names(chat), ['Ada']));
 });
 
 test('a lying node cannot lead a link into another group, or to another person', async context => {

@@ -14,7 +14,7 @@ import { fill, sender } from './dialogs';
 import { env } from './environment';
 import { browser, closeAll, deviceConnected, localNode, person } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -79,11 +79,13 @@ describe('the list of conversations', () => {
 
     const calls = await stopCounting();
     const rows = device.conversations().accepted.value;
-    assert.deepEqual(
-      rows.map(row => `${row.peer!.name}: ${textOf(row)}`),
-      rows.map((_, i) => `Friend ${dialogs - i}: Message 2 of dialog ${dialogs - i}`),
+    await eventually(() =>
+      assert.deepEqual(
+        rows.map(row => `${row.peer!.name}: ${textOf(row)}`),
+        rows.map((_, i) => `Friend ${dialogs - i}: Message 2 of dialog ${dialogs - i}`),
+      ),
     );
-    assert.equal(rows.length, dialogs);
+    await eventually(() => assert.equal(rows.length, dialogs));
     assert.equal(device.requests.filter(url => url === '/identities').length, 1);
     assert.deepEqual(
       device.requests.filter(url => url.startsWith('/identity/') && !url.endsWith(device.user.api.signer.address)),
@@ -116,12 +118,14 @@ describe('the list of conversations', () => {
     await sender(device.friends[1]!, device.user)('Welcome back');
 
     await until(() => textOf(device.conversations().accepted.value[0]!) === 'Welcome back', 'the newest message');
-    assert.deepEqual(
-      device.conversations().accepted.value.map(row => [textOf(row), row.unread]),
-      [
-        ['Welcome back', 22],
-        ['While you were away', 22],
-      ],
+    await eventually(() =>
+      assert.deepEqual(
+        device.conversations().accepted.value.map(row => [textOf(row), row.unread]),
+        [
+          ['Welcome back', 22],
+          ['While you were away', 22],
+        ],
+      ),
     );
     assert.deepEqual(
       device.requests.filter(
@@ -138,7 +142,7 @@ describe('the list of conversations', () => {
     await device.signIn();
     await device.fetched();
 
-    assert.deepEqual(device.conversations().accepted.value.map(textOf), ['ä'.repeat(140)]);
+    await eventually(() => assert.deepEqual(device.conversations().accepted.value.map(textOf), ['ä'.repeat(140)]));
   });
 
   test('learns from an event that another device has accepted a request', async context => {
@@ -147,7 +151,7 @@ describe('the list of conversations', () => {
     await sender(stranger, device.user)('Hello');
     await device.signIn();
     await device.listed();
-    assert.equal(device.conversations().requests.value.length, 1);
+    await eventually(() => assert.equal(device.conversations().requests.value.length, 1));
 
     const [{ api }, peer] = [device.user, stranger.api.signer.address];
     const { hlc: position } = (await api.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages[0]!;
@@ -186,10 +190,14 @@ describe('the list of conversations', () => {
     await device.signIn();
     await device.listed();
 
-    assert.deepEqual(device.conversations().accepted.value.map(textOf), ['Message 1 of dialog 1']);
-    assert.deepEqual(
-      device.conversations().requests.value.map(({ title }) => title),
-      ['Harbour crew'],
+    await eventually(() =>
+      assert.deepEqual(device.conversations().accepted.value.map(textOf), ['Message 1 of dialog 1']),
+    );
+    await eventually(() =>
+      assert.deepEqual(
+        device.conversations().requests.value.map(({ title }) => title),
+        ['Harbour crew'],
+      ),
     );
     await device.engine().openChat.open(id);
     assert.ok(device.engine().openChat.view.value!.isTooLarge);

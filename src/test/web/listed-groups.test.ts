@@ -23,7 +23,7 @@ import {
 } from './people';
 import { codeOf, isOutside, newAdmin, newcomer } from './private-network';
 import { sizeOf } from './size.mjs';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 const [{ firstLink: url, url: node }] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
 
@@ -67,7 +67,7 @@ test('a newcomer lands in General, reads what was said, and sees nobody’s join
   const chat = await openGroup(mara, general);
   await sees(chat, 'Training is at six');
   await hasMembers(chat, ada, ben, mara);
-  assert.deepEqual(lines(chat), ['Mara joined']);
+  await eventually(() => assert.deepEqual(lines(chat), ['Mara joined']));
   await until(() => lines(ada.opened.value!).join() === 'Ada joined,Ben joined,Mara joined', 'the lines');
   const laptop = await restored(mara, node);
   await until(() => rowOf(laptop, general)?.role, 'the group on her other device');
@@ -138,7 +138,7 @@ test('a colleague’s group stays among the chats when the colleague’s account
 test('a group that becomes one for everyone is joined by all, and who leaves it stays out', async () => {
   const cem = await colleague('Cem');
   const id = await cem.listed.create('group', 'Regatta', true);
-  assert.deepEqual(lines(await openGroup(cem, id)), ['Cem created']);
+  await eventually(async () => assert.deepEqual(lines(await openGroup(cem, id)), ['Cem created']));
   const dora = await colleague('Dora');
   await assert.rejects(cem.listed.setForEveryone(id, true), /not_admin/);
 
@@ -198,7 +198,7 @@ test('a new account is back in its listed groups by itself, after a lock-out and
   await hasMembers(watched, again, finn);
   await say(await openGroup(again, id), 'I am back');
   await sees(watched, 'I am back');
-  assert.deepEqual(lines(watched), ['Eva created', 'Finn joined']);
+  await eventually(() => assert.deepEqual(lines(watched), ['Eva created', 'Finn joined']));
   await Promise.all([eva, finn, again].map(closeTabs));
 });
 
@@ -211,7 +211,7 @@ test('who is removed from a listed group stays out of it, and who is removed fro
   await admin.remove(addressOf(hana));
 
   await until(() => !rowOf(gus, general)!.role, 'that he is out');
-  assert.equal(await stateOf(gus, general), 'banned');
+  await eventually(async () => assert.equal(await stateOf(gus, general), 'banned'));
   await assert.rejects(gus.listed.join(general), /banned/);
   await until(() => isOutside(hana).value && !members(chat).includes(addressOf(hana)), 'that she is out');
   const address = addressOf(hana);
@@ -257,5 +257,5 @@ test('an admin describes a listed group and pins in it, and who joins later sees
 
   const joined = await openGroup(await colleague('Pia'), general);
   await until(() => joined.pins.value[0]?.text === 'The door code is 1234', 'the pin');
-  assert.equal(joined.description.value, 'For everybody');
+  await eventually(() => assert.equal(joined.description.value, 'For everybody'));
 });

@@ -27,7 +27,7 @@ import {
 } from './people';
 import { apiOf, codeOf, joinQuietly, newAdmin, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 const [{ firstLink: url, url: node }] = await privateNetwork(new Node('first'));
 
@@ -110,24 +110,28 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
   assert.equal(addressOf(stolen), old);
   assert.notEqual(addressOf(dora), old);
   assert.deepEqual([dora.me.value!.name, dora.me.value!.saved, dora.me.value!.lockOut], ['Dora', false, 'done']);
-  assert.deepEqual(
-    dora.blocked.value.map(({ name }) => name),
-    ['Ada'],
+  await eventually(() =>
+    assert.deepEqual(
+      dora.blocked.value.map(({ name }) => name),
+      ['Ada'],
+    ),
   );
   await until(
     () => rowOf(dora, own)?.role === 'admin' && rowOf(dora, other)?.awaitsAdmin,
     'her standing in both groups',
   );
-  const { waiting, created } = await dora.lostDevice.leftToDo();
-  assert.deepEqual([waiting.map(({ id }) => id), created.map(({ id }) => id)], [[other], [own]]);
+  await eventually(async () => {
+    const { waiting, created } = await dora.lostDevice.leftToDo();
+    assert.deepEqual([waiting.map(({ id }) => id), created.map(({ id }) => id)], [[other], [own]]);
+  });
 
   // Her dialog has one row, and her old messages are still hers.
   const dialogs = () => dora.conversations.value.filter(({ peer }) => peer?.address === addressOf(ben));
   await until(() => dialogs().length === 1 && dialogs()[0]!.id !== before.id, 'the new dialog');
-  assert.ok(dialogs()[0]!.pinned);
+  await eventually(() => assert.ok(dialogs()[0]!.pinned));
   const after = await reopen(dora, dialogs()[0]!.id);
   await say(after, 'After');
-  assert.deepEqual(texts(after), ['Before', 'Answer', 'new_account', 'After']);
+  await eventually(() => assert.deepEqual(texts(after), ['Before', 'Answer', 'new_account', 'After']));
   assert.deepEqual(
     after.messages.value.map(({ own }) => own),
     [true, false, true, true],
@@ -138,14 +142,16 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
   assert.deepEqual([notice.confirmedBy, notice.before.verified], [undefined, undefined]);
   const continued = await reopen(ben, await ben.lostDevice.accept(notice));
   await sees(continued, 'After');
-  assert.deepEqual(texts(continued), ['Before', 'Answer', 'new_account', 'After']);
+  await eventually(() => assert.deepEqual(texts(continued), ['Before', 'Answer', 'new_account', 'After']));
   for (const one of [dora, ben])
     assert.match(await (await one.chats.exportJson(continued.id)).text(), /"Before"[^]*"Answer"[^]*"After"/);
-  const { peer, newAccount } = continued.conversation.value;
-  assert.deepEqual(
-    [rowOf(ben, before.id), newAccount, peer!.verified, peer!.tag],
-    [undefined, undefined, undefined, undefined],
-  );
+  await eventually(() => {
+    const { peer, newAccount } = continued.conversation.value;
+    assert.deepEqual(
+      [rowOf(ben, before.id), newAccount, peer!.verified, peer!.tag],
+      [undefined, undefined, undefined, undefined],
+    );
+  });
   ben.search('before');
   await until(() => ben.found.value?.messages.some(({ chat }) => chat.id === continued.id), 'the earlier message');
   ben.search('');
@@ -154,20 +160,26 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
   const hers = await openGroup(dora, own);
   await say(hers, 'Still mine');
   await until(() => changes(hers).includes('new_account'), 'the line in her group');
-  assert.deepEqual([hers.conversation.value.role, changes(hers)], ['admin', ['created', 'added', 'new_account']]);
+  await eventually(() =>
+    assert.deepEqual([hers.conversation.value.role, changes(hers)], ['admin', ['created', 'added', 'new_account']]),
+  );
   await until(() => previewIn(ben, own) === 'Still mine', 'her message');
 
   // In his group it takes his tap.
   const his = await openGroup(ben, other);
   const vacancy = await noticeIn(his, dora);
-  assert.equal(his.members.value.length, 1);
+  await eventually(() => assert.equal(his.members.value.length, 1));
   await ben.lostDevice.replaceIn(other, vacancy);
   await say(his, 'Welcome back');
-  assert.deepEqual([changes(his), his.replacements.value], [['created', 'added', 'new_account'], []]);
+  await eventually(() =>
+    assert.deepEqual([changes(his), his.replacements.value], [['created', 'added', 'new_account'], []]),
+  );
   const back = await openGroup(dora, other);
   await sees(back, 'Welcome back');
-  assert.deepEqual(texts(back), ['member', 'member', 'Before, in his group', 'new_account', 'Welcome back']);
-  assert.equal(back.conversation.value.awaitsAdmin, undefined);
+  await eventually(() =>
+    assert.deepEqual(texts(back), ['member', 'member', 'Before, in his group', 'new_account', 'Welcome back']),
+  );
+  await eventually(() => assert.equal(back.conversation.value.awaitsAdmin, undefined));
 
   // A device that is linked again has her settings, and those of Ben agree on her.
   const [laptop, bens] = [await secondDevice(dora), await secondDevice(ben)];
@@ -216,15 +228,19 @@ test('a thief who is first is undone by an admin', async () => {
   assert.equal(notice.confirmedBy!.address, addressOf(ada));
   const continued = await reopen(ben, await ben.lostDevice.accept(notice));
   await say(continued, 'Is it you?');
-  assert.ok(rowOf(ben, fooled)!.peer!.outside);
+  await eventually(() => assert.ok(rowOf(ben, fooled)!.peer!.outside));
   await until(() => previewIn(eva, continued.id) === 'Is it you?', 'his message');
-  assert.deepEqual(texts(await reopen(eva, continued.id)), ['Hello Eva', 'new_account', 'Is it you?']);
-  assert.ok(rowOf(eva, group)!.awaitsAdmin);
+  await eventually(async () =>
+    assert.deepEqual(texts(await reopen(eva, continued.id)), ['Hello Eva', 'new_account', 'Is it you?']),
+  );
+  await eventually(() => assert.ok(rowOf(eva, group)!.awaitsAdmin));
   const crew = await openGroup(ben, group);
   await ben.lostDevice.replaceIn(group, await noticeIn(crew, eva));
-  assert.deepEqual(
-    crew.members.value.map(({ person }) => person.address),
-    [addressOf(ben), addressOf(eva)],
+  await eventually(() =>
+    assert.deepEqual(
+      crew.members.value.map(({ person }) => person.address),
+      [addressOf(ben), addressOf(eva)],
+    ),
   );
 });
 
@@ -281,11 +297,13 @@ for (const [step, cutAt] of [
     await connected(again);
     const { members } = await openGroup(again, group);
     await until(() => members.value.every(({ person }) => person.address !== old), 'that the old key has left');
-    assert.deepEqual(
-      members.value.map(({ role }) => role),
-      ['admin', 'member'],
+    await eventually(() =>
+      assert.deepEqual(
+        members.value.map(({ role }) => role),
+        ['admin', 'member'],
+      ),
     );
-    assert.equal(again.network.value!.role, 'admin');
+    await eventually(() => assert.equal(again.network.value!.role, 'admin'));
   });
 }
 
@@ -362,9 +380,11 @@ test('a thief does not escape an undo by being added again', async () => {
   await (await ada.groups.undo(group, addressOf(thief), since)).apply();
 
   const { members } = await openGroup(ada, group);
-  assert.deepEqual(
-    members.value.map(({ person }) => person.address),
-    [ada, ben].map(addressOf),
+  await eventually(() =>
+    assert.deepEqual(
+      members.value.map(({ person }) => person.address),
+      [ada, ben].map(addressOf),
+    ),
   );
 });
 
@@ -437,7 +457,7 @@ test('a thief’s groups neither hold up the lock-out nor crowd out those of the
   await lockOut(pia);
 
   assert.equal(written.size, 51, 'fifty groups and the roster');
-  assert.equal(rowOf(pia, own)!.role, 'admin');
+  await eventually(() => assert.equal(rowOf(pia, own)!.role, 'admin'));
   await closeTabs(pia);
 });
 

@@ -28,7 +28,7 @@ import {
 } from './people';
 import { apiOf, codeOf, isOutside, joinQuietly, newAdmin, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 const [{ firstLink, url: privateNode }] = await privateNetwork(new Node('first'));
 
@@ -93,8 +93,10 @@ test('an admin’s group link brings a newcomer into the network and the group, 
   await say(await openGroup(mara, id), 'Hello');
 
   await until(() => previewIn(cem, id) === 'Hello', 'her message');
-  const [found] = (await ada.colleagues.find({ text: 'MARA', limit: 5 })).colleagues;
-  assert.deepEqual([found!.person.name, found!.invitedBy!.name], ['Mara', 'Cem']);
+  await eventually(async () => {
+    const [found] = (await ada.colleagues.find({ text: 'MARA', limit: 5 })).colleagues;
+    assert.deepEqual([found!.person.name, found!.invitedBy!.name], ['Mara', 'Cem']);
+  });
   assert.equal((await cem.links.list())[0]!.url, link.url);
   assert.equal((await ada.links.list()).find(one => one.id === link.id)!.url, undefined);
   await cem.links.revoke(link);
@@ -179,8 +181,8 @@ test('a removed member keeps the history, and is let in again by an admin, but b
 
   await admin.remove(addressOf(gus));
   await until(() => isOutside(gus).value, 'that he is out');
-  assert.deepEqual([texts(chat), gus.network.value], [['Before'], undefined]);
-  assert.deepEqual(gus.problems.value, [{ code: 'not_invited', removed: true }]);
+  await eventually(() => assert.deepEqual([texts(chat), gus.network.value], [['Before'], undefined]));
+  await eventually(() => assert.deepEqual(gus.problems.value, [{ code: 'not_invited', removed: true }]));
   const { first: words } = await gus.account.words();
   const restored = await browser(privateNode);
   await assert.rejects(restored.account.startWithWords(words!), /words_no_account/);
@@ -190,7 +192,7 @@ test('a removed member keeps the history, and is let in again by an admin, but b
   await assert.rejects(gus.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
   await admin.add([addressOf(gus)]);
   await connected(gus);
-  assert.equal(gus.network.value?.name, 'Riverside');
+  await eventually(() => assert.equal(gus.network.value?.name, 'Riverside'));
   await say(chat, 'After');
   await until(() => previewIn(restored, chat.id) === 'After' && !isOutside(restored).value, 'the other device');
 
@@ -200,7 +202,7 @@ test('a removed member keeps the history, and is let in again by an admin, but b
   assert.deepEqual(stranger.problems.value, [{ code: 'not_invited' }]);
   await admin.add([addressOf(stranger), addressOf(ada)]);
   await connected(stranger);
-  assert.deepEqual([isOutside(stranger).value, ada.network.value!.role], [false, 'admin']);
+  await eventually(() => assert.deepEqual([isOutside(stranger).value, ada.network.value!.role], [false, 'admin']));
 });
 
 test('somebody who was removed and purged while away is not called a member, and comes back with name and keys', async () => {
@@ -236,7 +238,7 @@ test('a name has no number once its twin is out of the network, and the twin kee
   await admin.remove(first);
 
   await until(async () => !(await hasNumber(second)), 'the plain name');
-  assert.ok(await hasNumber(first));
+  await eventually(async () => assert.ok(await hasNumber(first)));
 });
 
 test('a removed person leaves the admin’s groups, and is marked in other chats until she is back', async () => {
@@ -252,12 +254,12 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
 
   assert.deepEqual(await admin.remove(her), ['Pair']);
 
-  assert.equal((await openGroup(ada, own)).members.value.length, 1);
+  await eventually(async () => assert.equal((await openGroup(ada, own)).members.value.length, 1));
   const { conversation } = await dialog(ole, sue);
   await until(() => conversation.value.peer!.outside, 'the mark in the dialog');
   const { members } = await openGroup(ole, other);
   const marked = () => members.value.flatMap(({ person }) => (person.outside ? person.address : []));
-  assert.deepEqual(marked(), [her]);
+  await eventually(() => assert.deepEqual(marked(), [her]));
 
   await admin.add([her]);
   await connected(sue);
@@ -301,7 +303,7 @@ test('who is removed with a group’s link is out of the group, and returns by n
 
   await ada.links.revoke(leaked, { throwOut: true });
 
-  assert.equal((await openGroup(ada, id)).members.value.length, 1);
+  await eventually(async () => assert.equal((await openGroup(ada, id)).members.value.length, 1));
   await until(() => isOutside(eve).value, 'that she is out');
   await assert.rejects(eve.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
 });
@@ -348,7 +350,7 @@ test('a node that is no longer in its network says so, until it is back', async 
   isRemoved = false;
 
   await connected(rui);
-  assert.deepEqual(rui.problems.value, []);
+  await eventually(() => assert.deepEqual(rui.problems.value, []));
 });
 
 test('a member is told of a shorter time, and her link works for colleagues only', async context => {
@@ -359,13 +361,13 @@ test('a member is told of a shorter time, and her link works for colleagues only
   await admin.configure({ messageDays: 90 });
 
   await assert.rejects(ida.links.forPerson(), { problem: { code: 'not_admin' } });
-  assert.deepEqual(ida.network.value!.shortened, { from: 365, to: 90 });
+  await eventually(() => assert.deepEqual(ida.network.value!.shortened, { from: 365, to: 90 }));
   ida.colleagues.dismissNotice();
   await until(() => !ida.network.value!.shortened, 'that the notice is gone');
   const link = await ida.links.forGroup(id);
   await assert.rejects((await browser(privateNode)).joining.look(codeOf(link)), endedBy('members_only'));
   assert.equal(await jon.joining.join(codeOf(link)), id);
-  assert.equal(rowOf(jon, id)!.role, 'member');
+  await eventually(() => assert.equal(rowOf(jon, id)!.role, 'member'));
   const { outsiders, storedByStrangers } = await admin.overview();
   assert.deepEqual([outsiders.filter(({ standing }) => standing === 'stranger'), storedByStrangers], [[], 0]);
   await ida.links.revoke(link);

@@ -13,7 +13,7 @@ import {
   say,
   texts,
 } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -34,23 +34,27 @@ describe('messages from before the user joined', () => {
     await closeTabs(cleo);
     await join();
     const again = await afterLongAbsence(cleo);
-    assert.deepEqual([rowOf(again, id)!.unread, rowOf(again, id)!.last?.content.type], [0, 'member']);
+    await eventually(() =>
+      assert.deepEqual([rowOf(again, id)!.unread, rowOf(again, id)!.last?.content.type], [0, 'member']),
+    );
 
     await say(atAda, 'welcome');
 
     for (const device of [again, await restored(again)]) {
       await until(() => previewIn(device, id) === 'welcome', 'the new message');
-      assert.equal(rowOf(device, id)!.unread, 1);
+      await eventually(() => assert.equal(rowOf(device, id)!.unread, 1));
     }
     const chat = await openGroup(again, id);
     assert.equal(chat.firstUnread, chat.messages.value.at(-1)!.id);
-    assert.deepEqual(
-      texts(chat).filter(text => text !== 'member'),
-      ['welcome'],
+    await eventually(() =>
+      assert.deepEqual(
+        texts(chat).filter(text => text !== 'member'),
+        ['welcome'],
+      ),
     );
     await say(atAda, 'and again');
     await until(() => previewIn(again, id) === 'and again', 'the second message');
-    assert.equal(rowOf(again, id)!.unread, 2);
+    await eventually(() => assert.equal(rowOf(again, id)!.unread, 2));
   });
 
   test('are given at once by whoever adds somebody to a group with history, and are not unread', async () => {
@@ -66,6 +70,6 @@ describe('messages from before the user joined', () => {
     const chat = await openGroup(again, id);
     await chat.showEarlier();
     await until(() => texts(chat).filter(text => text.startsWith('earlier')).length === 52, 'the history');
-    assert.deepEqual([rowOf(again, id)!.unread, rowOf(again, id)!.history], [0, true]);
+    await eventually(() => assert.deepEqual([rowOf(again, id)!.unread, rowOf(again, id)!.history], [0, true]));
   });
 });

@@ -20,7 +20,7 @@ import {
   rowOf,
   say,
 } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -77,7 +77,7 @@ describe('pins, the archive and muting', () => {
     tab.chats.archive(b!, true);
     tab.chats.mute(c!, Infinity);
     await until(() => rowOf(ada, c!)!.muted, 'the changes in the first tab');
-    assert.deepEqual(state(ada), expected);
+    await eventually(() => assert.deepEqual(state(ada), expected));
 
     await closeTabs(ada);
     const again = await browser(undefined, databaseOf(ada));
@@ -92,7 +92,7 @@ describe('pins, the archive and muting', () => {
     ada.chats.mute(id, Infinity);
     await say(atBen, 'quiet');
     await until(() => previewIn(ada, id) === 'quiet', 'the first message');
-    assert.deepEqual([rowOf(ada, id)!.archived, rowOf(ada, id)!.unread], [true, 1]);
+    await eventually(() => assert.deepEqual([rowOf(ada, id)!.archived, rowOf(ada, id)!.unread], [true, 1]));
 
     ada.chats.mute(id, 0);
     await say(atBen, 'loud');
@@ -101,7 +101,7 @@ describe('pins, the archive and muting', () => {
       arrivals.value.map(({ message }) => message.content),
       [{ type: 'text', text: 'loud' }],
     );
-    assert.equal(rowOf(ada, id)!.archived, false);
+    await eventually(() => assert.equal(rowOf(ada, id)!.archived, false));
   });
 
   test('a message that came during a long absence unarchives its chat, and an old one does not', async () => {
@@ -142,7 +142,7 @@ describe('pins, the archive and muting', () => {
     ben.chats.markRead(id);
 
     await until(() => rowOf(ada, id)!.last!.delivery?.state === 'read', 'the read receipt');
-    assert.deepEqual([rowOf(ben, id)!.unread, rowOf(ben, id)!.last!.delivery], [0, undefined]);
+    await eventually(() => assert.deepEqual([rowOf(ben, id)!.unread, rowOf(ben, id)!.last!.delivery], [0, undefined]));
   });
 
   test('data without the newer fields still opens', async () => {

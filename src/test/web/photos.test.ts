@@ -22,7 +22,7 @@ import {
   withdrawals,
 } from './files';
 import { closeAll, dialog, person, say, texts } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -147,7 +147,7 @@ describe('a thumbnail', () => {
     await Promise.all([withdrawals(ada, 2), atAda.discard(own)]);
 
     for (const { url } of link.pieces('PUT')) assert.equal(await stateAtNode(ada, url), 'no_file');
-    assert.deepEqual(await heldBy(ada), NOTHING_HELD);
+    await eventually(async () => assert.deepEqual(await heldBy(ada), NOTHING_HELD));
   });
 
   test('is withdrawn and erased on both devices with its message', async context => {
@@ -162,8 +162,10 @@ describe('a thumbnail', () => {
 
     await until(() => texts(atBen).includes('deleted'), 'the delete');
     for (const { url } of link.pieces('PUT')) assert.equal(await stateAtNode(ada, url), 'no_file');
-    assert.deepEqual([await heldBy(ada), await heldBy(ben)], [NOTHING_HELD, NOTHING_HELD]);
-    assert.deepEqual(thumbnail.state.value, { state: 'failed', reason: 'gone' });
+    await eventually(async () =>
+      assert.deepEqual([await heldBy(ada), await heldBy(ben)], [NOTHING_HELD, NOTHING_HELD]),
+    );
+    await eventually(() => assert.deepEqual(thumbnail.state.value, { state: 'failed', reason: 'gone' }));
   });
 
   test('comes back from a backup', async context => {

@@ -7,7 +7,7 @@ import { resolve } from 'engine/protocol/rules/resolve';
 import { writeTerms } from 'engine/protocol/terms';
 import type { Chat } from 'model';
 import { addressOf, arrivalsAt, closeAll, openGroup, person, previewIn, rowOf, say, texts } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -33,7 +33,9 @@ test('a sixth pin replaces the oldest, a pin follows edits and deletes, and none
   await ada.groups.setDescription(id, 'Tuesdays');
   await until(() => atBen.description.value === 'Tuesdays', 'the description');
   await hasPins(atBen, ...'fedcb');
-  assert.deepEqual([rowOf(ben, id)!.unread, previewIn(ben, id), arrivals.value.length], [6, 'f', 6]);
+  await eventually(() =>
+    assert.deepEqual([rowOf(ben, id)!.unread, previewIn(ben, id), arrivals.value.length], [6, 'f', 6]),
+  );
   // The last row on the screen is no message.
   atBen.markRead(atBen.messages.value.findLast(({ content }) => content.type === 'description')!.id);
   await until(() => rowOf(ben, id)!.unread === 0, 'that all is read');
@@ -94,8 +96,10 @@ test('the pin of a message that an admin has deleted makes room', async () => {
   await atAda.pin(idOf(atAda, 'e'), true);
 
   await until(() => atAda.pins.value[0]?.text === 'e', 'the new pin');
-  assert.deepEqual(
-    atAda.pins.value.map(({ text }) => text),
-    [...'edcba'],
+  await eventually(() =>
+    assert.deepEqual(
+      atAda.pins.value.map(({ text }) => text),
+      [...'edcba'],
+    ),
   );
 });

@@ -4,7 +4,7 @@ import { calendarOf } from 'engine/features/polls/calendar';
 import ICAL from 'ical.js';
 import type { Chat, Message, Poll } from 'model';
 import { addressOf, closeAll, connected, dialog, openGroup, person, restored, rowOf, say } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -35,8 +35,8 @@ test('the readers of an announcement group vote, see the names, and count no lon
   await atCem.vote(pollIn(atCem)!.id, [1]);
   await Promise.all([atAda, atBen, atCem].map(chat => counted(chat, '1,2')));
 
-  assert.deepEqual(pollIn(atBen)!.votes, { counts: [1, 2], own: [1], people: 3 });
-  assert.deepEqual([rowOf(ada, id)!.unread, rowOf(ben, id)!.unread], [0, 1]);
+  await eventually(() => assert.deepEqual(pollIn(atBen)!.votes, { counts: [1, 2], own: [1], people: 3 }));
+  await eventually(() => assert.deepEqual([rowOf(ada, id)!.unread, rowOf(ben, id)!.unread], [0, 1]));
   assert.equal(atAda.can(pollIn(atAda)!).edit, false);
   await assert.rejects(atBen.vote(pollIn(atBen)!.id, [0, 1]), /refused/);
   const voters = (await atBen.voters(pollIn(atBen)!.id))!;

@@ -13,7 +13,7 @@ import {
 import { pictureUrl } from 'engine/protocol/profile-picture';
 import { FRESH_MS } from 'engine/sync/people';
 import { addressOf, closeAll, dialog, environmentOf, openGroup, person, rowOf, say, texts } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -90,13 +90,15 @@ test('a group says who is typing, and who has changed or removed its picture', a
   await ada.groups.setPicture(group, undefined);
   await assert.rejects(ada.groups.setPicture(group, png(513, 1, '')));
   await until(() => atAda.earlier.value === 'end', 'the messages');
-  assert.deepEqual(
-    atAda.messages.value.slice(-3).map(({ content }) => content),
-    [
-      { type: 'picture', removed: false },
-      { type: 'title', title: 'Coffee' },
-      { type: 'picture', removed: true },
-    ],
+  await eventually(() =>
+    assert.deepEqual(
+      atAda.messages.value.slice(-3).map(({ content }) => content),
+      [
+        { type: 'picture', removed: false },
+        { type: 'title', title: 'Coffee' },
+        { type: 'picture', removed: true },
+      ],
+    ),
   );
 });
 
@@ -126,6 +128,6 @@ test('a recreated group keeps its description, its picture and its timer', async
 
   const { conversation, description } = await openGroup(ada, await ada.groups.recreate(group, []));
 
-  assert.deepEqual([conversation.value.picture, conversation.value.timer], [URL, 3_600]);
+  await eventually(() => assert.deepEqual([conversation.value.picture, conversation.value.timer], [URL, 3_600]));
   await until(() => description.value === 'Tuesdays', 'the description');
 });

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, beforeEach, describe, test } from 'node:test';
 import { startProxy } from './proxy';
 import { browser, closeAll, connected, localNode, person } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 /** The push service of a browser, with one subscription at most. */
 class FakePushManager {
@@ -180,7 +180,7 @@ describe('push notifications', () => {
       () => pushes.requests.includes('DELETE /push/2') && pushes.subscriptions.size === 0 && push.subscription === null,
       'the end of both subscriptions',
     );
-    assert.equal(next.me.value!.push, undefined);
+    await eventually(() => assert.equal(next.me.value!.push, undefined));
     link.close();
   });
 

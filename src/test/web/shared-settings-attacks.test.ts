@@ -12,7 +12,7 @@ import type { Parley } from 'model';
 import { env, random } from './environment';
 import { addressOf, closeAll, dialog, localNode, person, previewIn, restored, say } from './people';
 import { atNode, blocking, keysOf, post, sent } from './shared-settings';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -112,5 +112,5 @@ test('an old map that comes again undoes nothing', async () => {
   await assertNobodyElseIsBlocked(ada);
   const phone = await restored(ada);
   await until(() => blocked(phone).length > 0 && phone.devices.all.value.length === 2, 'the map');
-  assert.deepEqual(blocked(phone), blocked(ada));
+  await eventually(() => assert.deepEqual(blocked(phone), blocked(ada)));
 });

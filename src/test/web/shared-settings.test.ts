@@ -38,7 +38,7 @@ import {
 import { startProxy } from './proxy';
 import { atNode, blocking, documentsOf, keysOf, post, sent } from './shared-settings';
 import { vectors } from './vectors';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -142,7 +142,7 @@ test('a device from the words gets all chats and choices, also of dialogs that t
     phone.conversations.value.map(({ id }) => id),
     [quiet, group],
   );
-  assert.equal(phone.archived.value[0]!.peer!.profileName, 'Cleo');
+  await eventually(() => assert.equal(phone.archived.value[0]!.peer!.profileName, 'Cleo'));
   assert.equal(phone.settings.value.notify, false);
   await until(() => ada.devices.all.value.length === 2, 'the new device');
   assert.equal(view(ada), expected);
@@ -176,7 +176,7 @@ test('changes reach the other device, and a deleted chat is erased there', async
   await say(await dialog(ben, ada), 'still there?');
   await until(() => previewIn(phone, chat.id) === 'still there?', 'the chat again');
   await phone.open(chat.id);
-  assert.deepEqual(texts(phone.opened.value!), ['still there?']);
+  await eventually(() => assert.deepEqual(texts(phone.opened.value!), ['still there?']));
   await sent(ada, ({ kind, value }) => kind === Kind.deleted && value.slice(16, 18) === '01');
 });
 
@@ -251,18 +251,20 @@ test('devices list each other, tell of a new one, and leave the list when they l
   const phone = await restored(ada);
   await until(() => ada.devices.all.value.length === 2 && phone.devices.all.value.length === 2, 'both lists');
   const other = () => ada.devices.all.value[1];
-  assert.deepEqual(
-    [ada, phone].map(one => one.devices.all.value.map(({ isThis, isNew }) => [isThis, isNew])),
-    [
+  await eventually(() =>
+    assert.deepEqual(
+      [ada, phone].map(one => one.devices.all.value.map(({ isThis, isNew }) => [isThis, isNew])),
       [
-        [true, false],
-        [false, true],
+        [
+          [true, false],
+          [false, true],
+        ],
+        [
+          [true, false],
+          [false, false],
+        ],
       ],
-      [
-        [true, false],
-        [false, false],
-      ],
-    ],
+    ),
   );
   await ada.devices.dismiss(other()!.id);
   await phone.devices.rename('Old phone');
@@ -291,7 +293,7 @@ test('notes to self are on all devices, and neither ring nor count as unread', a
   for (const one of [phone, laptop]) {
     await one.open(notes.id);
     const [row] = one.conversations.value;
-    assert.deepEqual(texts(one.opened.value!), ['buy rope']);
+    await eventually(() => assert.deepEqual(texts(one.opened.value!), ['buy rope']));
     assert.deepEqual([row!.peer!.isMe, row!.unread, row!.encryption.state], [true, 0, 'encrypted']);
     assert.deepEqual([one.requests.value, one.contacts.value], [[], []]);
   }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { closeAll, dialog, person, texts } from './people';
-import { idle, until } from './wait.mjs';
+import { eventually, idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -12,15 +12,17 @@ test('two people exchange encrypted messages live', async () => {
   await chat.send({ text: 'hello, wörld 👋' });
 
   await until(() => ben.requests.value[0]?.last, 'the message');
-  assert.deepEqual(ben.requests.value[0]!.last!.content, { type: 'text', text: 'hello, wörld 👋' });
+  await eventually(() =>
+    assert.deepEqual(ben.requests.value[0]!.last!.content, { type: 'text', text: 'hello, wörld 👋' }),
+  );
   await until(() => ben.requests.value[0]!.peer!.name === 'Ada', 'the name');
 
   const answer = await dialog(ben, ada);
-  assert.deepEqual(texts(answer), ['hello, wörld 👋']);
+  await eventually(() => assert.deepEqual(texts(answer), ['hello, wörld 👋']));
   assert.ok(answer.messages.value[0]!.encrypted);
   await answer.send({ text: 'good' });
   await until(() => texts(chat).length === 2, 'the answer');
-  assert.deepEqual(texts(chat), ['hello, wörld 👋', 'good']);
+  await eventually(() => assert.deepEqual(texts(chat), ['hello, wörld 👋', 'good']));
 
   answer.markRead(answer.messages.value[0]!.id);
   await until(() => chat.messages.value[0]!.delivery?.state === 'read', 'that Ben has read it');
@@ -39,8 +41,10 @@ test('a read time is shown only for the newest message that was read, and own me
   atBen.markRead(atBen.messages.value[2]!.id);
 
   await until(() => atAda.messages.value[1]!.delivery?.state === 'read', 'that Ben has read both');
-  const hasTime = atAda.messages.value
-    .slice(0, 2)
-    .map(({ delivery }) => delivery?.state === 'read' && delivery.time !== undefined);
-  assert.deepEqual(hasTime, [false, true]);
+  await eventually(() => {
+    const hasTime = atAda.messages.value
+      .slice(0, 2)
+      .map(({ delivery }) => delivery?.state === 'read' && delivery.time !== undefined);
+    assert.deepEqual(hasTime, [false, true]);
+  });
 });

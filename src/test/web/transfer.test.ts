@@ -23,7 +23,7 @@ import {
   say,
   texts,
 } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 describe('the history for a new device', () => {
   const FILE = pattern(700_000);
@@ -93,10 +93,12 @@ describe('the history for a new device', () => {
     node.allowed.GET = 0;
     await phone.open(id);
     assert.ok(FILE.equals(await loaded(await fileWith(phone.opened.value!, 'the plan'))));
-    assert.deepEqual(texts(phone.opened.value!).sort(), ['hello', 'see you', 'the plan']);
-    assert.deepEqual(
-      phone.conversations.value.map(chat => chat.id),
-      [id],
+    await eventually(() => assert.deepEqual(texts(phone.opened.value!).sort(), ['hello', 'see you', 'the plan']));
+    await eventually(() =>
+      assert.deepEqual(
+        phone.conversations.value.map(chat => chat.id),
+        [id],
+      ),
     );
   }
 

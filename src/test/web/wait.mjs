@@ -49,6 +49,32 @@ export async function until(condition, what, patienceMs = WAIT_MS) {
 }
 
 /**
+ * Retries `assertion` until it no longer throws, and fails with its last error. It must have no side effects.
+ * @param {() => void | Promise<void>} assertion
+ */
+export async function eventually(assertion) {
+  let lastError;
+  const failed = error => {
+    lastError = error;
+    return false;
+  };
+  // Not async, so that `until` runs a synchronous assertion at every change of a signal.
+  const passes = () => {
+    try {
+      const result = assertion();
+      return result instanceof Promise ? result.then(() => true, failed) : true;
+    } catch (error) {
+      return failed(error);
+    }
+  };
+  try {
+    await until(passes, 'the result of an assertion');
+  } catch (timeout) {
+    throw lastError ?? timeout;
+  }
+}
+
+/**
  * Waits until each engine has nothing in progress, for example to show that something did not happen. An event that
  * has not reached an engine does not count: wait for its effect with `until`.
  */

@@ -23,7 +23,7 @@ import {
   say,
   texts,
 } from './people';
-import { until } from './wait.mjs';
+import { eventually, until } from './wait.mjs';
 
 const server = await new Node('years', { PARLEY_STORE_RETENTION_DAYS: 365 }).start();
 const node = server.url;
@@ -119,9 +119,11 @@ describe('over the years', () => {
       [await found(back, 'Dialog on'), await found(back, 'Club on'), await found(back, 'Crew on')],
       [24, 4, 1],
     );
-    assert.deepEqual(
-      [rowOf(back, id)!.peer!.name, rowOf(back, id)!.unread, rowOf(back, crew)!.role],
-      ['Benjamin', 24, 'member'],
+    await eventually(() =>
+      assert.deepEqual(
+        [rowOf(back, id)!.peer!.name, rowOf(back, id)!.unread, rowOf(back, crew)!.role],
+        ['Benjamin', 24, 'member'],
+      ),
     );
     assert.deepEqual([back.backfill.missing.value, back.problems.value, arrivals.value], [undefined, [], []]);
   });
@@ -153,7 +155,7 @@ describe('over the years', () => {
     await until(() => ada.backfill.missing.value, 'the notice');
     assert.deepEqual(days(), [0, 35]);
     await ada.open(id);
-    assert.deepEqual(texts(ada.opened.value!), ['Goodbye', 'expired', 'Welcome back']);
+    await eventually(() => assert.deepEqual(texts(ada.opened.value!), ['Goodbye', 'expired', 'Welcome back']));
 
     await (await ada.account.readCopy(archive, PASSPHRASE)).use();
     await until(() => days().join() === '20,35', 'a shorter period');
