@@ -6,6 +6,7 @@ import { after, afterEach, before, test } from 'node:test';
 import { Node, privateNetwork, terminalUser } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { asInstalled, INSTAGRAM, IPHONE, phoneWithPasskeys, withHostName } from './phones.mjs';
 import { photo } from './test-media.mjs';
 import { addressOf, chatRow, confirm, openAdvanced, openPage, press, start } from './user.mjs';
@@ -54,14 +55,15 @@ test('a newcomer is in the group with notifications on after three taps, and a s
   await confirm(page, 'Turn on notifications');
   // A real browser asks for its permission too, which is a fourth.
   assert.equal(phone.taps, 3);
-  assert.equal(page.url(), home);
-  assert.match(await page.title(), /Riverside$/);
+  await expect(page).toHaveURL(home);
+  await expect(page).toHaveTitle(/Riverside$/);
   await until(async () => (await manifestOf(page)).name === 'Riverside', 'the name in the manifest');
   await press(page, 'Back');
   await heading(page, 'Riverside');
   const address = await addressOf(page);
-  assert.equal(await page.getByText('Not saved').count(), 0);
-  assert.equal((await wordsShown(page)).length, 12);
+  await expect(page.getByText('Not saved')).toHaveCount(0);
+  const words = await wordsShown(page);
+  assert.equal(words.length, 12);
 
   await phone.openAnew(link);
   await page.evaluate(() => {
@@ -72,14 +74,16 @@ test('a newcomer is in the group with notifications on after three taps, and a s
   await press(page, 'I’m already a member');
   await inJuniors(page);
   await page.getByRole('dialog', { name: 'Know when someone writes' }).waitFor();
-  assert.deepEqual([phone.taps, await page.evaluate(() => window.flashed)], [2, undefined]);
+  const flashed = await page.evaluate(() => window.flashed);
+  assert.deepEqual([phone.taps, flashed], [2, undefined]);
   await confirm(page, 'Not now');
   await press(page, 'Back');
-  assert.equal(await addressOf(page), address);
+  const restored = await addressOf(page);
+  assert.equal(restored, address);
 
   await phone.openAnew(link.replace('#', '?suggest#'));
   await inJuniors(page);
-  assert.equal((await phone.passkeys()).length, 1);
+  await expect.poll(() => phone.passkeys()).toHaveLength(1);
 });
 
 test('a join that fails makes one passkey, which opens no account before the join has succeeded', async () => {
@@ -93,7 +97,7 @@ test('a join that fails makes one passkey, which opens no account before the joi
     await page.getByRole('alert').filter({ hasText: /./ }).waitFor();
     await page.reload();
   }
-  assert.equal((await phone.passkeys()).length, 1);
+  await expect.poll(() => phone.passkeys()).toHaveLength(1);
 
   await phone.openAnew(home);
   await heading(page, 'This is a private network');
@@ -114,7 +118,8 @@ test('without a PRF the newcomer gets words, and the chosen photo is published',
   await press(page, 'Settings');
   await page.getByRole('button', { name: 'Change photo' }).waitFor();
   await page.getByText('Not saved').waitFor();
-  assert.equal((await wordsShown(page)).length, 12);
+  const words = await wordsShown(page);
+  assert.equal(words.length, 12);
 });
 
 test('another app’s browser and an iPhone’s make no account unless the user insists, and keep the link', async () => {
@@ -126,9 +131,10 @@ test('another app’s browser and an iPhone’s make no account unless the user 
     await page.getByText(advice).waitFor();
     await press(page, 'Copy link');
     await page.getByText('Link copied').waitFor();
-    assert.deepEqual([page.url(), await page.evaluate(() => navigator.clipboard.readText())], [link, link]);
-    assert.equal(await page.getByLabel('Your name').count(), 0);
-    assert.equal('start_url' in (await manifestOf(page)), userAgent !== IPHONE);
+    await expect(page).toHaveURL(link);
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
+    await expect(page.getByLabel('Your name')).toHaveCount(0);
+    await expect.poll(async () => 'start_url' in (await manifestOf(page))).toBe(userAgent !== IPHONE);
     await page.locator('meta[name=apple-mobile-web-app-title][content=Riverside]').waitFor({ state: 'attached' });
 
     await press(page, 'Continue here');
@@ -154,7 +160,7 @@ test('an iPhone’s app opens its link once, and ignores it at later starts, als
 
   await restart();
   await chatRow(page, 'Juniors').waitFor();
-  assert.equal(page.url(), home);
+  await expect(page).toHaveURL(home);
 
   await openAdvanced(page);
   await press(page, 'Log out on this device');

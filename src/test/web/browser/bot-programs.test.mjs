@@ -47,7 +47,8 @@ for (const [library, script] of [
     await write(ada, 'The tides');
     const answer = row(ada, `${library} shouts`).getByRole('button', { name: /^Save .tides\.txt/ });
     const [download] = await Promise.all([ada.waitForEvent('download'), answer.click()]);
-    assert.equal(readFileSync(await download.path(), 'utf8'), 'HIGH AT SIX');
+    const path = await download.path();
+    assert.equal(readFileSync(path, 'utf8'), 'HIGH AT SIX');
 
     await write(ada, '/poll');
     await row(ada, `${library} asks`).getByRole('checkbox', { name: 'Sunday' }).click();
@@ -98,7 +99,8 @@ test('Alertmanager sends alerts as to Slack and as to Telegram', async () => {
   });
   const alerts = ['DiskFull', 'NodeDown'].map(alertname => ({ labels: { alertname } }));
   const headers = { 'Content-Type': 'application/json' };
-  assert.ok((await fetch(`${url}/api/v2/alerts`, { method: 'POST', headers, body: JSON.stringify(alerts) })).ok);
+  const response = await fetch(`${url}/api/v2/alerts`, { method: 'POST', headers, body: JSON.stringify(alerts) });
+  assert.ok(response.ok);
 
   await sees(ada, '[FIRING:1] DiskFull');
   await sees(ada, /Alerts Firing:.*alertname = NodeDown/s);

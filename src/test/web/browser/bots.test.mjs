@@ -9,6 +9,7 @@ import { Api, InputFile } from 'grammy';
 import { environment } from '../nodes.mjs';
 import { program } from '../runner/programs.mjs';
 import { until } from '../wait.mjs';
+import { expect } from './expect.mjs';
 import { addBot, firstAdmin, serve } from './gateway.mjs';
 import { photo } from './test-media.mjs';
 import { press, row, sees, write } from './user.mjs';
@@ -32,14 +33,16 @@ test('the command of "Add a bot" brings a bot into the group, which the page mar
   variables = await addBot(ada);
 
   await isMarked(ada.locator('.details .with-picture', { hasText: 'Bot' }));
-  assert.equal(await ada.locator('.details').getByText('bot', { exact: true }).count(), 1);
+  await expect(ada.locator('.details').getByText('bot', { exact: true })).toHaveCount(1);
 });
 
 test('one line of curl sends an alert, as plain text or as JSON', async () => {
-  assert.equal(await shell(EXAMPLES[0]), 'ok');
+  const plainAnswer = await shell(EXAMPLES[0]);
+  assert.equal(plainAnswer, 'ok');
   await isMarked(row(ada, 'The backup has finished').locator('.author'));
 
-  assert.equal(await shell(EXAMPLES.find(code => /^curl .*application\/json/.test(code))), 'ok');
+  const jsonAnswer = await shell(EXAMPLES.find(code => /^curl .*application\/json/.test(code)));
+  assert.equal(jsonAnswer, 'ok');
   await sees(ada, 'Disk full on db1 (https://example.org)');
 });
 

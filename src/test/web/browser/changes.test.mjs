@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parleyWith } from '../nodes.mjs';
+import { expect } from './expect.mjs';
 import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
 import {
   chatRow,
@@ -131,7 +132,7 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
     await reaction(page, 'by the crane', '🙏 2');
     for (const text of ['At seven', 'Ten minutes', 'by the crane']) await row(page, text).getByText('edited').waitFor();
     await page.locator('.message', { hasText: 'Message deleted' }).nth(1).waitFor();
-    assert.doesNotMatch(await page.locator('body').textContent(), /sevn|minuets|Wrong chat|Never mind/);
+    await expect(page.locator('body')).not.toHaveText(/sevn|minuets|Wrong chat|Never mind/);
   });
   const read = await tom.run('read', crew);
   const find = id => read.find(({ msg_id }) => msg_id === id);
@@ -184,6 +185,8 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
     await page.clock.setSystemTime(Date.now() + 31_000);
     await page.reload();
     await sees(page, 'At seven');
-    assert.doesNotMatch(await page.locator('body').textContent(), /Gate 1234|missing/);
+    // Not retried: an expired message must not show even for a moment.
+    const shown = await page.locator('body').textContent();
+    assert.doesNotMatch(shown, /Gate 1234|missing/);
   });
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { asInstalled, IPHONE, phoneWithPasskeys, withHostName } from './phones.mjs';
 import { chatRow, confirm, openPage, press, sees, write } from './user.mjs';
 
@@ -46,7 +47,8 @@ test('the first admin lands in General, makes two more groups, and gets the post
   await ada.getByRole('dialog', { name: 'Poster' }).getByRole('button', { name: 'Copy link' }).click();
   await ada.getByText('Link copied').last().waitFor();
   poster = await ada.evaluate(() => navigator.clipboard.readText());
-  assert.equal(atHome(await manage('invite', '--approval')), poster);
+  const link = await manage('invite', '--approval');
+  assert.equal(atHome(link), poster);
   await ada.reload();
 });
 
@@ -81,7 +83,7 @@ test('the admin approves, and the newcomer is in General and News with what was 
   await chatRow(ada, 'Hello everybody').waitFor();
   await press(mara, 'Back');
   await chatRow(mara, 'The regatta is on Sunday').waitFor();
-  assert.equal(await chatRow(mara, '').count(), 2);
+  await expect(chatRow(mara, '')).toHaveCount(2);
 });
 
 test('she taps Juniors, and is in', async () => {

@@ -5,6 +5,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { directory, parleyWith } from '../nodes.mjs';
+import { eventually } from '../wait.mjs';
+import { expect } from './expect.mjs';
 import { browser, createGroup, elsewhere, node, operatorCode } from './two-nodes.mjs';
 import { addressOf, chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
@@ -75,7 +77,8 @@ test('a newcomer gets the earlier messages if the group allows it, and is no str
   await gus.getByRole('heading', { name: 'Ken' }).waitFor();
   await write(gus, 'Which boat am I in?');
   await chatRow(ken, 'Which boat am I in?').click({ button: 'right' });
-  assert.equal(await ken.getByRole('button', { name: /^Message requests/ }).count(), 0);
+  const requests = await ken.getByRole('button', { name: /^Message requests/ }).count();
+  assert.equal(requests, 0);
 
   await ken.getByRole('menuitem', { name: 'Delete chat' }).click();
   await press(ken, 'Undo');
@@ -86,7 +89,7 @@ test('a newcomer gets the earlier messages if the group allows it, and is no str
   await ken.reload();
   await chatRow(ken, 'The Heron?').click();
   await sees(ken, 'The Heron?');
-  assert.equal(await ken.locator('.message').count(), 1);
+  await expect(ken.locator('.message')).toHaveCount(1);
 });
 
 test('a chat opens at its first unread message, however many follow', async () => {
@@ -116,8 +119,10 @@ test('a chat opens at its first unread message, however many follow', async () =
     .filter({ has: ada.locator('.badge', { hasText: '70' }) })
     .click();
   await sees(ada, 'Line 1.');
-  const { y } = await ada.getByText('70 new messages').first().boundingBox();
-  assert.ok(y > 0 && y < 300, `the line is at ${y}`);
+  await eventually(async () => {
+    const { y } = await ada.getByText('70 new messages').first().boundingBox();
+    assert.ok(y > 0 && y < 300, `the line is at ${y}`);
+  });
   await ken.locator('.message', { hasText: 'Line 5.' }).getByRole('img', { name: 'Read' }).waitFor();
   await ken.locator('.message', { hasText: 'Line 70.' }).getByRole('img', { name: 'Sent' }).waitFor();
 });
@@ -152,19 +157,20 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
 
   await openRequest(ada, 'The pier');
   await ada.getByRole('button', { name: 'Show photo' }).waitFor();
-  assert.equal(await ada.locator('.message img').count(), 0, 'nothing of strangers is shown unasked');
+  const pictures = await ada.locator('.message img').count();
+  assert.equal(pictures, 0, 'nothing of strangers is shown unasked');
   await ada.getByRole('button', { name: 'Accept' }).click();
   const picture = ada.getByRole('img', { name: 'The pier' });
   await picture.waitFor();
-  assert.equal(
-    await picture.evaluate(image => image.decode().then(() => `${image.naturalWidth} ${image.naturalHeight}`)),
-    '1600 1067',
-  );
+  await expect
+    .poll(() => picture.evaluate(image => image.decode().then(() => `${image.naturalWidth} ${image.naturalHeight}`)))
+    .toBe('1600 1067');
   await picture.click();
   const save = button => Promise.all([ada.waitForEvent('download'), button.click()]).then(([file]) => file);
   const saved = await save(ada.getByRole('dialog').getByRole('button', { name: 'Save' }));
   assert.equal(saved.suggestedFilename(), 'IMG 1.jpg');
-  assert.ok(!(await readFile(await saved.path())).includes('taken at'));
+  const bytes = await readFile(await saved.path());
+  assert.ok(!bytes.includes('taken at'));
   await ada.keyboard.press('Escape');
   const other = await save(ada.getByRole('button', { name: /^Save.*page\.html/ }));
   assert.equal(other.suggestedFilename(), 'page.html');
@@ -197,7 +203,8 @@ test('a backup file is restored in a second browser, and a code links a third on
 
   const second = await openPage(browser, node);
   await openBackup(second, backup);
-  assert.equal(await addressOf(second), address);
+  const restored = await addressOf(second);
+  assert.equal(restored, address);
 
   await press(second, /^Devices/);
   await press(second, 'Link a new device');
@@ -211,9 +218,10 @@ test('a backup file is restored in a second browser, and a code links a third on
   await third.keyboard.press('Enter');
   const digits = await third.locator('.digits').textContent();
   assert.match(digits, /^\d{20}$/);
-  assert.equal(await second.locator('dialog .digits').textContent(), digits);
+  await expect(second.locator('dialog .digits')).toHaveText(digits);
   await press(second, 'Link device');
-  assert.equal(await addressOf(third), address);
+  const linked = await addressOf(third);
+  assert.equal(linked, address);
 });
 
 test('key backups and files go from the page to the terminal and back, and earlier messages stay readable', async () => {
@@ -242,13 +250,15 @@ test('key backups and files go from the page to the terminal and back, and earli
   await write(page, 'Did the anchor arrive?');
   await sent(page, 'Did the anchor arrive?');
   const mara = await addressOf(page);
-  assert.equal(await readFile(await chat('ken', 'secret', 'save', mara, '--to', directory), 'utf8'), '40 kg');
+  const content = await readFile(await chat('ken', 'secret', 'save', mara, '--to', directory), 'utf8');
+  assert.equal(content, '40 kg');
   writeFileSync(keys('photo.jpg'), Buffer.from(await photo(page)));
   await chat('ken', 'secret', 'send', mara, 'In one piece.', '--file', keys('photo.jpg'));
 
   const copy = await saveBackup(page);
   await chat('mara', copy.passphrase, 'restore', copy.file, '--light');
-  assert.match(await chat('mara', copy.passphrase, 'read', ken), /Did the anchor arrive\?[^]*In one piece\./);
+  const earlier = await chat('mara', copy.passphrase, 'read', ken);
+  assert.match(earlier, /Did the anchor arrive\?[^]*In one piece\./);
 
   writeFileSync(keys('copy'), await parley('ken', 'secret', 'key', 'export'));
   const other = await openPage(browser, node);
@@ -259,7 +269,8 @@ test('key backups and files go from the page to the terminal and back, and earli
   await other.getByRole('img', { name: 'In one piece.' }).waitFor();
   await write(other, 'And the rope.');
   await sent(other, 'And the rope.');
-  assert.match(await chat('mara', copy.passphrase, 'read', ken), /And the rope\./);
+  const later = await chat('mara', copy.passphrase, 'read', ken);
+  assert.match(later, /And the rope\./);
 });
 
 test('the code that the node prints makes an operator, and only one', async () => {

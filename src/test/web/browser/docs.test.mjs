@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { ALL_LOOKS, DESKTOP, launch, open, PHONE } from './browser.mjs';
+import { expect } from './expect.mjs';
 
 const node = await new Node('local').start();
 const docs = `${node.url}docs`;
@@ -60,12 +61,12 @@ test('navigation and search work with the keyboard', async () => {
     await page.waitForURL(/docs\/\w+\/[\w-]+$/);
     await page.keyboard.press('ArrowLeft');
     await page.waitForURL(docs);
-    assert.equal(await page.title(), title);
+    await expect(page).toHaveTitle(title);
 
     await page.keyboard.press('?');
     await page.getByRole('dialog', { name: 'Keys' }).waitFor();
     await page.keyboard.press('Escape');
-    assert.equal(await page.getByRole('dialog').count(), 0);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
 
     await page.keyboard.press('/');
     await page.keyboard.type('retention_days');
@@ -73,9 +74,9 @@ test('navigation and search work with the keyboard', async () => {
     await page.keyboard.press('Enter');
     await page.waitForURL(/found=retention_days/);
     await page.locator('main mark').first().waitFor();
-    assert.match(await page.locator('main mark').first().textContent(), /^retention_days$/i);
+    await expect(page.locator('main mark').first()).toHaveText(/^retention_days$/i);
     await page.keyboard.press('Escape');
-    assert.equal(await page.locator('main mark').count(), 0);
+    await expect(page.locator('main mark')).toHaveCount(0);
   });
 });
 
@@ -86,13 +87,13 @@ test('the search says when it finds nothing, and takes markup as text', async ()
     await page.getByText('Nothing found for “<qqzzq>”').waitFor();
     await page.getByRole('searchbox').fill('<img src=x onerror=alert(1)> backup');
     await page.locator('dialog li').first().waitFor();
-    assert.equal(await page.locator('img[src=x]').count(), 0);
+    await expect(page.locator('img[src=x]')).toHaveCount(0);
   });
 });
 
 test('examples name the node that the page comes from', async () => {
   await visit('/build/client', {}, async page => {
-    assert.ok((await page.locator('main').textContent()).includes(`url = '${new URL(docs).origin}'`));
+    await expect(page.locator('main')).toContainText(`url = '${new URL(docs).origin}'`);
   });
 });
 
@@ -112,8 +113,9 @@ test('without scripts every page can be reached and read on a phone', async () =
       // Each page begins with the width of the one before it, which saves a layout.
       for (const width of widths.reverse()) {
         await page.setViewportSize({ width, height: PHONE.height });
-        const needed = await page.evaluate(() => document.documentElement.scrollWidth);
-        assert.ok(needed <= width, `${address} needs ${needed} px instead of ${width}`);
+        await expect
+          .poll(() => page.evaluate(() => document.documentElement.scrollWidth), address)
+          .toBeLessThanOrEqual(width);
       }
     }
   });

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { launch, onDisk } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { chatRow, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
 
 const { url: node } = await new Node('local').start();
@@ -53,7 +54,7 @@ test('neither the words of a deleted message nor the keys of its old rows stay i
   await write(ken, 'Marmaladejar');
   await sees(ada, 'Marmaladejar');
   // Only a browser with a window writes the files from which it restores tabs. They skip such a field.
-  assert.equal(await ada.locator('#composer').getAttribute('autocomplete'), 'off');
+  await expect(ada.locator('#composer')).toHaveAttribute('autocomplete', 'off');
   const before = await keysOf(ada);
 
   await Promise.all([remove(ada, 'Zeppelinhangar'), remove(ken, 'Marmaladejar')]);

@@ -56,7 +56,8 @@ test('a page whose sync has died says so', async context => {
   await start(page, 'Ada');
 
   await page.getByText('Something went wrong').waitFor();
-  assert.deepEqual((await diagnosticsOf(page)).problems, ['unexpected']);
+  const diagnostics = await diagnosticsOf(page);
+  assert.deepEqual(diagnostics.problems, ['unexpected']);
 });
 
 test('a page that cannot start says so', async context => {
@@ -85,7 +86,8 @@ test('a screen that cannot be drawn is replaced by a notice, and a reload helps'
   await openAdvanced(page);
 
   await page.getByRole('heading', { name: 'Something went wrong' }).waitFor();
-  assert.equal((await diagnosticsOf(page)).errors.length, 1);
+  const diagnostics = await diagnosticsOf(page);
+  assert.equal(diagnostics.errors.length, 1);
   await press(page, 'Reload');
   await page.getByRole('button', { name: 'Settings' }).waitFor();
 });
@@ -128,8 +130,9 @@ test('an error of the service worker while no page is open is in the next diagno
   await until(async () => !(await isStored()), 'that the page takes the error');
   await openAdvanced(page);
 
+  const diagnostics = await diagnosticsOf(page);
   assert.deepEqual(
-    (await diagnosticsOf(page)).errors.map(({ type }) => type),
+    diagnostics.errors.map(({ type }) => type),
     ['RangeError'],
   );
 });

@@ -8,6 +8,7 @@ import { drawIcons } from '../../../main/web/icons.mjs';
 import { directory, Node } from '../nodes.mjs';
 import { program } from '../runner/programs.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { record, wav } from './test-media.mjs';
 import * as user from './user.mjs';
 import { eventually, firefox, speakers, webkit } from './webdriver.mjs';
@@ -104,9 +105,9 @@ test('both send and receive, and the field grows with a long text', async () => 
     const height = () => browser.run(() => document.querySelector('#composer').offsetHeight);
     const empty = await height();
     await browser.type('#composer', 'A long message wraps. '.repeat(12));
-    assert.ok((await height()) > empty + 15, browser.name);
+    await expect.poll(height, browser.name).toBeGreaterThan(empty + 15);
     await write(browser, `Written in ${browser.name}`);
-    assert.equal(await height(), empty, browser.name);
+    await expect.poll(height, browser.name).toBe(empty);
   }
 });
 
@@ -146,7 +147,7 @@ test('both send a photo, and Back closes only its viewer', async () => {
 
 test('all is there after a reload, also on a narrow screen, and nothing went wrong', async () => {
   for (const browser of both) {
-    assert.equal(await errorsOf(browser), '', browser.name);
+    await expect.poll(() => errorsOf(browser), browser.name).toBe('');
     await browser.send('resize', { width: 500, height: 860 });
     await browser.send('reload');
     for (const { name } of both) await showsPhoto(browser, `Photo from ${name}`);
@@ -208,7 +209,7 @@ test('both play what Chromium has recorded and seek in a long sound, and Chromiu
     await playsIn(browser, 'song.wav', 75);
     // The player of WebKitGTK asks for no ranges.
     assert.ok(url.startsWith(browser.name === 'WebKit' ? 'blob:' : `${address}media/`), `${url} in ${browser.name}`);
-    assert.equal(await errorsOf(browser), '', browser.name);
+    await expect.poll(() => errorsOf(browser), browser.name).toBe('');
   }
 
   const [recorder] = both;

@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { converged, Node, privateNetwork } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { openPage, press } from './user.mjs';
 
 const RELAYED_BYTES = 600_000;
@@ -47,18 +48,20 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await press(ada, 'Settings');
   await press(ada, 'Manage network');
   await heading(/Data from strangers is coming from .Raspberry Pi/).waitFor();
-  assert.match(await nodes.first().textContent(), /Raspberry Pi.*Likely source/);
+  await expect(nodes.first()).toHaveText(/Raspberry Pi.*Likely source/);
   const cloudRow = nodes.filter({ hasText: 'Cloud' });
-  assert.match(await cloudRow.textContent(), /probably only passed on/);
-  assert.equal(await cloudRow.locator('.alarm').count(), 0);
+  await expect(cloudRow).toHaveText(/probably only passed on/);
+  // Not retried: the honest node must not be blamed even for a while.
+  const alarms = await cloudRow.locator('.alarm').count();
+  assert.equal(alarms, 0);
 
   await press(ada, /^Remove node/);
   await press(ada, 'Remove and delete data');
 
   await nodes.filter({ hasText: 'Raspberry Pi' }).waitFor({ state: 'detached' });
-  assert.equal(await heading(/is coming from/).count(), 0);
+  await expect(heading(/is coming from/)).toHaveCount(0);
   await heading('Parley is working').waitFor();
-  assert.doesNotMatch(await cloudRow.textContent(), /strangers/);
+  await expect(cloudRow).not.toHaveText(/strangers/);
   await heading('Not in the network').waitFor({ state: 'detached' });
   await converged(first, cloud);
   await until(() => diskBytes(first) + diskBytes(cloud) < DIRECT_BYTES / 2, 'that the databases shrink');

@@ -24,8 +24,10 @@ await page.addLocatorHandler(page.getByRole('dialog').getByRole('button', { name
 
 async function found(link) {
   const response = await page.goto(link);
-  assert.match((await response.securityDetails()).issuer, /^Pebble/);
-  assert.equal(await page.evaluate(() => performance.getEntriesByType('navigation')[0].nextHopProtocol), 'h2');
+  const certificate = await response.securityDetails();
+  assert.match(certificate.issuer, /^Pebble/);
+  const protocol = await page.evaluate(() => performance.getEntriesByType('navigation')[0].nextHopProtocol);
+  assert.equal(protocol, 'h2');
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Name of your team or club').fill('Riverside');
   await press(page, 'Create network');

@@ -111,7 +111,8 @@ test('the page makes a key for all in a worker, and its next text is one small r
 
 test('the terminal reads that, answers, and gives the newcomer the history', async () => {
   await costOf('reading', async () => {
-    assert.match(await ada.chat('read', group), /Welcome.*first key.*same key.*next key/s);
+    const read = await ada.chat('read', group);
+    assert.match(read, /Welcome.*first key.*same key.*next key/s);
     await ada.chat('send', group, 'See you on Saturday');
 
     await sees(ben, 'See you on Saturday');

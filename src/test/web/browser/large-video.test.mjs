@@ -7,6 +7,7 @@ import { after, before, test } from 'node:test';
 import { directory, Node } from '../nodes.mjs';
 import { program } from '../runner/programs.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { hasPlayed, isPainted } from './test-media.mjs';
 import * as user from './user.mjs';
 import { eventually, firefox, speakers } from './webdriver.mjs';
@@ -115,7 +116,7 @@ test('a video of 130 MB is sent from Chromium, and plays with its sound in Firef
       video.getVideoPlaybackQuality().totalVideoFrames > 0,
     ];
   };
-  assert.deepEqual(await ken.run(facts, message), [720, 1280, true, true]);
+  await expect.poll(() => ken.run(facts, message)).toStrictEqual([720, 1280, true, true]);
   await assertConverted(ada.locator('.message', { hasText: 'The final' }));
 });
 

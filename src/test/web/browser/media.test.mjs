@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { hasPlayed, isPainted, noisyVideo, record, wav } from './test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
 
@@ -43,7 +44,7 @@ test('a long sound starts and is sought without all its pieces, on a first visit
   await write(ada, 'The long version');
   await song.getByText('2:30').waitFor();
   await ken.evaluate(async () => void (await navigator.serviceWorker.ready));
-  assert.equal(await ken.evaluate(() => navigator.serviceWorker.controller), null);
+  await expect.poll(() => ken.evaluate(() => navigator.serviceWorker.controller)).toBe(null);
   const fetched = [];
   ken.on('request', request => fetched.push(...(request.url().match(/(?<=\/pieces\/)\d+$/) ?? []).map(Number)));
 
@@ -67,7 +68,8 @@ test('attack: a navigation and a script get nothing from the URL of a sound', as
   const url = await song.locator('audio').getAttribute('src');
   assert.ok(url.startsWith(`${node}media/`), url);
   const fetchIt = url => fetch(url, { headers: { Range: 'bytes=0-' } }).then(({ status }) => status);
-  assert.equal(await ken.evaluate(fetchIt, url), 404);
+  const status = await ken.evaluate(fetchIt, url);
+  assert.equal(status, 404);
 
   const tab = await ken.context().newPage();
   const [answer] = await Promise.all([tab.waitForEvent('response'), tab.goto(url).catch(() => undefined)]);
@@ -82,7 +84,7 @@ test('a video arrives smaller, with a still picture and its sound, and only its 
       const urls = [...cached.map(({ url }) => url), ...performance.getEntries().map(({ name }) => name)];
       return urls.some(url => url.includes('/convert-'));
     });
-  assert.equal(await hasConverter(ada), false);
+  await expect.poll(() => hasConverter(ada)).toBe(false);
   await ada.locator('input[type=file]').setInputFiles(await noisyVideo(ada));
   await write(ada, 'Waves');
 
@@ -91,5 +93,5 @@ test('a video arrives smaller, with a still picture and its sound, and only its 
   await message.getByRole('button', { name: /^Play .waves.mp4/ }).click();
   await hasPlayed(message);
   await ken.waitForFunction(() => document.querySelector('video').webkitAudioDecodedByteCount > 0);
-  assert.deepEqual([await hasConverter(ada), await hasConverter(ken)], [true, false]);
+  await expect.poll(async () => [await hasConverter(ada), await hasConverter(ken)]).toStrictEqual([true, false]);
 });

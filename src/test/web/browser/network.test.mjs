@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { chatRow, newClosedGroup, openPage, press, sees, start, write } from './user.mjs';
 
 const [{ firstLink, url: node }] = await privateNetwork(new Node('first'));
@@ -44,7 +45,7 @@ test('a newcomer on a phone opens the link, types a name, and writes while the a
   const sent = [];
   mara.on('request', request => sent.push(request.url(), request.postData(), JSON.stringify(request.headers())));
   await heading(mara, 'Rowing club');
-  assert.equal(mara.url(), groupLink);
+  await expect(mara).toHaveURL(groupLink);
   await mara.reload();
   await heading(mara, 'Rowing club');
 
@@ -71,7 +72,7 @@ test('a stranger is asked for a link, and a link that is used up says whom to as
   await stranger.getByText('Ask the sender for a new link').waitFor();
   await press(stranger, 'Continue without this link');
   await heading(stranger, 'This is a private network');
-  assert.equal(stranger.url(), node);
+  await expect(stranger).toHaveURL(node);
   await stranger.context().close();
 });
 

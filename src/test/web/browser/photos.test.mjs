@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { photo } from './test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
@@ -50,18 +51,18 @@ test('a bubble costs a tenth of its photo, and the viewer shows the thumbnail in
     await route.fulfill({ response });
   };
   await send('The pier');
-  assert.equal(await widthOf(tile('The pier')), 584);
+  await expect.poll(() => widthOf(tile('The pier'))).toBe(584);
   assert.equal(sizes.length, 1);
 
   isOpened = true;
   await tile('The pier').click();
   const image = viewer().locator('.viewer-photo img');
-  assert.equal(await widthOf(image), 584);
+  await expect.poll(() => widthOf(image)).toBe(584);
   const box = await image.boundingBox();
   release();
   await viewer().locator('.viewer-photo img[alt=""]').waitFor({ state: 'detached' });
 
-  assert.deepEqual([await widthOf(image), await image.boundingBox()], [1600, box]);
+  await expect.poll(async () => [await widthOf(image), await image.boundingBox()]).toStrictEqual([1600, box]);
   const [thumbnail, ...pieces] = sizes;
   assert.ok(thumbnail <= pieces.reduce((a, b) => a + b) / 10, `${sizes}`);
   await press(ken, 'Close');
@@ -77,7 +78,7 @@ test('the viewer keeps the thumbnail of a photo that has expired, and says so', 
 
   const slide = viewer().locator('.viewer-slide:not([inert])');
   await slide.getByText(/expired/i).waitFor();
-  assert.equal(await widthOf(slide.locator('img')), 584);
+  await expect.poll(() => widthOf(slide.locator('img'))).toBe(584);
   await press(ken, 'Close');
 });
 
@@ -90,7 +91,7 @@ test('attack: a bubble shows the photo itself if its thumbnail is damaged', asyn
 
   await send('The other pier');
 
-  assert.equal(await widthOf(tile('The other pier')), 1600);
+  await expect.poll(() => widthOf(tile('The other pier'))).toBe(1600);
 });
 
 test('a small photo has no thumbnail', async () => {
@@ -99,5 +100,5 @@ test('a small photo has no thumbnail', async () => {
 
   await send('The small pier', 600, 300);
 
-  assert.deepEqual([await widthOf(tile('The small pier')), asked.length], [600, 1]);
+  await expect.poll(async () => [await widthOf(tile('The small pier')), asked.length]).toStrictEqual([600, 1]);
 });

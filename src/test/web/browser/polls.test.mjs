@@ -47,7 +47,8 @@ test('a club votes on a day, and puts the event into its calendars', async () =>
   await counted(ada, /^1 vote for .Maybe/);
   const [download] = await Promise.all([ken.waitForEvent('download'), press(ken, 'Add to calendar')]);
   assert.equal(download.suggestedFilename(), 'Outing, at the boathouse.ics');
-  assert.match(await readFile(await download.path(), 'utf8'), /^DTSTART:20310413T073000Z\r$/m);
+  const calendar = await readFile(await download.path(), 'utf8');
+  assert.match(calendar, /^DTSTART:20310413T073000Z\r$/m);
 
   await ken.reload();
   await ken.getByRole('checkbox', { name: 'Sunday', checked: true }).waitFor();

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
-import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { chatRow, copyInviteLink, openAdvanced, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
 const node = new URL((await new Node('local').start()).url);
@@ -105,17 +105,23 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
   await write(ada, 'Until noon.');
   await sees(ken, 'Until noon.');
 
-  assert.equal(await installed(application, '/one/worker.js'), 'activated');
-  assert.equal(await installed(application, '/two/worker.js'), 'activated');
-  assert.equal(await ada.getByText('A new version is ready.').count(), 0);
-  assert.deepEqual(await stored(application), {
-    workers: ['/', '/one/', '/two/'],
-    caches: ['application', 'parley:/one/', 'parley:/two/'],
-    databases: ['parley:/one/', 'parley:/two/'],
-  });
+  const firstState = await installed(application, '/one/worker.js');
+  assert.equal(firstState, 'activated');
+  const secondState = await installed(application, '/two/worker.js');
+  assert.equal(secondState, 'activated');
+  await expect(ada.getByText('A new version is ready.')).toHaveCount(0);
+  await expect
+    .poll(() => stored(application))
+    .toStrictEqual({
+      workers: ['/', '/one/', '/two/'],
+      caches: ['application', 'parley:/one/', 'parley:/two/'],
+      databases: ['parley:/one/', 'parley:/two/'],
+    });
   await ada.reload();
   await sees(ada, 'Until noon.');
-  assert.equal(await ada.evaluate(() => navigator.serviceWorker.controller.scriptURL), `${origin}/one/worker.js`);
+  await expect
+    .poll(() => ada.evaluate(() => navigator.serviceWorker.controller.scriptURL))
+    .toBe(`${origin}/one/worker.js`);
 
   const { url, data } = await (await ada.context().newCDPSession(ada)).send('Page.getAppManifest');
   const { start_url: startUrl, icons } = JSON.parse(data);
@@ -139,8 +145,7 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
   await press(ken, 'Delete and log out');
   const left = { workers: ['/', '/one/'], caches: ['application', 'parley:/one/'], databases: ['parley:/one/'] };
   // The browser reports no end of the removal.
-  await until(async () => !JSON.stringify(await stored(application)).includes('/two/'), 'the removal');
-  assert.deepEqual(await stored(application), left);
+  await expect.poll(() => stored(application)).toStrictEqual(left);
   assert.deepEqual([...outside, ...strays], []);
 
   // Without the node, the page comes from the worker's cache.
@@ -151,5 +156,6 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
 
 test('the worker installs in place of one that another program has left below the prefix', async () => {
   const page = await openPage(browser, `${origin}/application`);
-  assert.equal(await installed(page, '/one/docs/left-behind.js'), 'activated');
+  const state = await installed(page, '/one/docs/left-behind.js');
+  assert.equal(state, 'activated');
 });

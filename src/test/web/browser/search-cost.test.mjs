@@ -23,7 +23,8 @@ test('the first result takes a tenth of the CPU of reading all messages, also if
   const costOf = async (expected, ...call) => {
     await page.requestGC();
     const before = await cpu();
-    assert.equal(await page.evaluate(...call), expected);
+    const result = await page.evaluate(...call);
+    assert.equal(result, expected);
     return Math.round((await cpu()) - before);
   };
 

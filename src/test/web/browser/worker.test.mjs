@@ -5,6 +5,7 @@ import { after, afterEach, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
 import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
 import { pusher } from './pusher.mjs';
 import {
   connected,
@@ -109,7 +110,8 @@ test('a click on a notification opens its conversation, and a delete closes it',
 
   await Promise.all([ada.waitForEvent('console', message => message.text() === 'shown'), write(ken, 'Wrong chat')]);
   const count = () => worker.evaluate(async () => (await self.registration.getNotifications()).length);
-  assert.equal(await count(), 1);
+  const shown = await count();
+  assert.equal(shown, 1);
   await remove(ken, 'Wrong chat');
   await until(async () => (await count()) === 0, 'that the notification is closed');
 });
@@ -126,10 +128,13 @@ test('a push shows a notification in the user’s language, also beside a visibl
   await until(async () => (await language()) === 'de', 'that the worker knows the language');
   const push = await pusher(page);
   const general = [{ title: 'Neue Nachrichten', body: '', silent: false }];
-  assert.deepEqual(await push(), general);
+  const besidePage = await push();
+  assert.deepEqual(besidePage, general);
   await page.goto('about:blank');
-  assert.deepEqual(await push(), general);
-  assert.deepEqual(await push(), general, 'the second replaces the first');
+  const withoutPage = await push();
+  assert.deepEqual(withoutPage, general);
+  const repeated = await push();
+  assert.deepEqual(repeated, general, 'the second replaces the first');
 });
 
 /** Posts a form as a share does. From a blank page it has no origin, like one from the system. */
@@ -165,7 +170,8 @@ test('attack: a share reaches one page once and no cache, and a form of a foreig
   const sheet = page.getByRole('dialog', { name: 'Share to' });
   await sheet.getByText('High water at six', { exact: true }).waitFor();
   await sheet.getByText('tides.txt', { exact: true }).waitFor();
-  assert.deepEqual(await cached(), before);
+  const after = await cached();
+  assert.deepEqual(after, before);
   const again = await first.context().newPage();
   await again.goto(redirect);
   await again.getByRole('dialog', { name: 'Nothing arrived' }).waitFor();
@@ -183,13 +189,13 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.reload();
   await connected(page);
-  assert.equal(await page.getByText('A new version is ready.').count(), 0);
+  await expect(page.getByText('A new version is ready.')).toHaveCount(0);
 
   let requests = 0;
   page.on('request', () => requests++);
   server.upgrade();
   await page.getByText('A new version is ready.').waitFor();
-  assert.ok(await isWaiting());
+  await expect.poll(isWaiting).toBeTruthy();
   // The requests that follow a reconnect would wake the old worker while the browser replaces it.
   while (requests > 0) {
     requests = 0;
@@ -197,8 +203,8 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   }
   await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
   await connected(page);
-  assert.equal(await page.getByText('A new version is ready.').count(), 0);
-  assert.ok(!(await isWaiting()));
+  await expect(page.getByText('A new version is ready.')).toHaveCount(0);
+  await expect.poll(isWaiting).toBeFalsy();
 });
 
 test('a new version is offered although the storage has no room for its files', async t => {
@@ -265,20 +271,24 @@ test('attack: what a hostile worker has put into the caches does not run once th
   isHostile = true;
   server.disconnect();
   await until(() => !isHostile, 'the end of the attack');
-  assert.ok(
-    await page.evaluate(async text => {
-      const kept = await (await caches.open('parley')).match('/', { ignoreSearch: true });
-      return (await kept.text()) === text;
-    }, CHANGED_PAGE),
-  );
+  await expect
+    .poll(() =>
+      page.evaluate(async text => {
+        const kept = await (await caches.open('parley')).match('/', { ignoreSearch: true });
+        return (await kept.text()) === text;
+      }, CHANGED_PAGE),
+    )
+    .toBeTruthy();
 
   await page.reload();
-  assert.equal(await isChanged(page), false);
+  const hasRun = await isChanged(page);
+  assert.equal(hasRun, false);
   await connected(page);
 
   server.close();
   await page.reload();
-  assert.equal(await isChanged(page), false);
+  const hasRunOffline = await isChanged(page);
+  assert.equal(hasRunOffline, false);
   await page.getByRole('button', { name: 'Settings' }).waitFor();
 });
 
@@ -291,5 +301,6 @@ test('attack: a changed script that the browser has kept does not run in a page 
 
   await page.reload();
 
-  assert.equal(await isChanged(page), false);
+  const hasRun = await isChanged(page);
+  assert.equal(hasRun, false);
 });

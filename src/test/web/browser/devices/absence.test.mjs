@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { chatRow, press, sees, write } from '../user.mjs';
 import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
@@ -24,7 +25,7 @@ async function assertChat(expected) {
   await tablet.page.goto(a.url);
   await chatRow(tablet.page, 'Ben').click();
   for (const text of expected) await sees(tablet.page, text);
-  assert.deepEqual(await texts(tablet.page), expected);
+  await expect.poll(() => texts(tablet.page)).toStrictEqual(expected);
 }
 
 async function openBackups({ page }) {
@@ -58,7 +59,8 @@ test('after 100 days the tablet catches up, and finds a message in a chat that i
   await page.getByRole('searchbox').fill('50');
   await page.getByText('Day 50').waitFor();
   await assertChat(['Day 0', 'Day 50', 'Day 100']);
-  assert.equal(await page.getByText('may be missing').count(), 0);
+  const warnings = await page.getByText('may be missing').count();
+  assert.equal(warnings, 0);
   await tablet.close();
 });
 
@@ -95,5 +97,5 @@ test('a backup for which the browser has no room changes nothing', async () => {
 test('the backup of the laptop fills the gap', async () => {
   await restore(backup, 'Chats restored');
   await assertChat(WITH_GAP.toSpliced(3, 0, 'Day 120'));
-  assert.equal(await tablet.page.getByText('may be missing').count(), 0);
+  await expect(tablet.page.getByText('may be missing')).toHaveCount(0);
 });

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join as path } from 'node:path';
 import { test } from 'node:test';
 import { directory, parley } from '../../nodes.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, press, remove, row, sees, write } from '../user.mjs';
 import { device, firstAdmin, inviteFriend, join, network } from './harness.mjs';
 
@@ -39,7 +40,8 @@ test('a terminal without a key and without a node restores the backup of the pag
 
   await chat('restore', 'page.parley', '--light', ...withPassphrase);
   peer = JSON.parse(await chat('search', 'grusse', '--json')).author;
-  assert.match(await chat('read', peer), /Ben.*Grüße from the river\n.*\[deleted]/);
+  const read = await chat('read', peer);
+  assert.match(read, /Ben.*Grüße from the river\n.*\[deleted]/);
 });
 
 test('the terminal writes with the restored keys', async () => {
@@ -56,7 +58,8 @@ test('the terminal writes with the restored keys', async () => {
 });
 
 test('a page without a node restores the backup of the terminal, and goes on with it', async () => {
-  assert.equal(JSON.parse(await chat('backup', 'terminal.parley', '--json', ...withPassphrase)).complete, true);
+  const output = await chat('backup', 'terminal.parley', '--json', ...withPassphrase);
+  assert.equal(JSON.parse(output).complete, true);
   const fresh = await device(a.url);
   const { page } = fresh;
   await fresh.installed();
@@ -76,11 +79,12 @@ test('a page without a node restores the backup of the terminal, and goes on wit
   await chatRow(page, 'Ben').click();
   await sees(page, 'Grüße from the river');
   await row(page, 'At ten').getByText('👍').first().waitFor();
-  assert.equal(await row(page, 'A mistake').count(), 0);
+  const deleted = await row(page, 'A mistake').count();
+  assert.equal(deleted, 0);
 
   await a.start();
   await chat('send', peer, 'After the restore', '--committed');
   await page.reload();
   await sees(page, 'After the restore');
-  assert.equal(await row(page, 'At ten').count(), 1);
+  await expect(row(page, 'At ten')).toHaveCount(1);
 });

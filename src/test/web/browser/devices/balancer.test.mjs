@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { chatRow, newClosedGroup, press, sees, write } from '../user.mjs';
 import { balancedNetwork, device, firstAdmin, inviteFriend, join } from './harness.mjs';
 
@@ -32,7 +33,8 @@ async function sendFile(from, to, name) {
     to.page.waitForEvent('download'),
     press(to.page, new RegExp(`^Save.*${name}`)),
   ]);
-  assert.ok(buffer.equals(readFileSync(await download.path())), name);
+  const path = await download.path();
+  assert.ok(buffer.equals(readFileSync(path)), name);
 }
 
 test('the first admin and a friend join by links, and talk', async () => {
@@ -77,7 +79,7 @@ test('a phone is linked', async () => {
   watch(phone);
   await press(phone.page, 'Continue');
   const digits = await phone.page.locator('.digits').textContent();
-  assert.equal(await ada.page.locator('dialog .digits').textContent(), digits);
+  await expect(ada.page.locator('dialog .digits')).toHaveText(digits);
   await press(ada.page, 'Link device');
   await chatRow(phone.page, 'Crew').click();
   await sees(phone.page, 'Welcome aboard');

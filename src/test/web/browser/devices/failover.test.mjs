@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { until } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, sees, write } from '../user.mjs';
 import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
@@ -27,7 +28,7 @@ async function say(from, to, text) {
 async function bothSeeAll() {
   for (const { page } of [ada, ben]) {
     for (const text of said) await sees(page, text);
-    assert.deepEqual((await texts(page)).sort(), [...said].sort());
+    await expect.poll(async () => (await texts(page)).sort()).toStrictEqual([...said].sort());
   }
 }
 

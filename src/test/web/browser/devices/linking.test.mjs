@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { until } from '../../wait.mjs';
+import { eventually, until } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, confirm, newClosedGroup, press, remove, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
@@ -28,7 +29,8 @@ async function sendFile(from, to, file) {
 
 async function hasFile({ page }, { name, buffer }) {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, new RegExp(`^Save.*${name}`))]);
-  assert.ok(buffer.equals(readFileSync(await download.path())), name);
+  const path = await download.path();
+  assert.ok(buffer.equals(readFileSync(path)), name);
 }
 
 async function setTimer(page, name) {
@@ -113,7 +115,7 @@ test('both devices show the same digits and their progress, and go on after a re
   await press(phone.page, 'Continue');
   const digits = await phone.page.locator('.digits').textContent();
   assert.match(digits, /^\d{20}$/);
-  assert.equal(await ada.page.locator('dialog .digits').textContent(), digits);
+  await expect(ada.page.locator('dialog .digits')).toHaveText(digits);
   await Promise.all([phone.page.waitForRequest('**/pieces/*'), press(ada.page, 'Link device')]);
   for (const { page } of [ada, phone])
     await page
@@ -122,7 +124,7 @@ test('both devices show the same digits and their progress, and go on after a re
       .waitFor();
   // The node alone does not have the first days.
   await chatRow(phone.page, 'Day 200').waitFor();
-  assert.equal(await chatRow(phone.page, /Buy rope|Welcome aboard/).count(), 0);
+  await expect(chatRow(phone.page, /Buy rope|Welcome aboard/)).toHaveCount(0);
 
   await Promise.all([ada, phone].map(async one => (await one.restart()).getByText('All chats copied').waitFor()));
 });
@@ -143,9 +145,15 @@ test('the phone has every chat, message, file and setting', async () => {
       await chatRow(one.page, chat).click();
       await sees(one.page, first);
     }
-    assert.deepEqual(await texts(page), await texts(ada.page));
-    assert.equal((await messages(phone)).length, (await messages(ada)).length);
-    assert.doesNotMatch(await page.locator('body').textContent(), /Wrong chat|gate code|missing|can’t/i);
+    await eventually(async () => {
+      const [copied, original] = [await texts(page), await texts(ada.page)];
+      assert.deepEqual(copied, original);
+      const [onPhone, onOldDevice] = [await messages(phone), await messages(ada)];
+      assert.equal(onPhone.length, onOldDevice.length);
+    });
+    // Not retried: a deleted or expired message must not show even for a moment.
+    const shown = await page.locator('body').textContent();
+    assert.doesNotMatch(shown, /Wrong chat|gate code|missing|can’t/i);
     await page.goBack();
   }
 

@@ -1,7 +1,7 @@
 // A lost device is locked out at both nodes, and its owner goes on. Each test goes on where the one before has ended.
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { until } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, press, sees, write } from '../user.mjs';
 import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
@@ -26,7 +26,7 @@ test('the owner locks out the old account, and keeps her chat', async () => {
   await write(dora.page, 'after');
   await sees(dora.page, 'after');
   await sees(dora.page, 'before');
-  assert.deepEqual(await texts(dora.page), ['before', 'after']);
+  await expect.poll(() => texts(dora.page)).toStrictEqual(['before', 'after']);
 });
 
 test('a way back to the old chat leads to the new one', async () => {
@@ -44,6 +44,6 @@ test('her contact at the other node is told, and goes on in the same row', async
   await press(ada.page, 'Continue with the new account');
   await sees(ada.page, 'before');
   await sees(ada.page, 'after');
-  assert.deepEqual(await texts(ada.page), ['before', 'after']);
+  await expect.poll(() => texts(ada.page)).toStrictEqual(['before', 'after']);
   await until(async () => (await chatRow(ada.page, 'Dora').count()) === 1, 'one row with her name');
 });

@@ -1,8 +1,8 @@
 // Pages move away from a node that is gone. Each test goes on where the one before has ended.
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parley } from '../../nodes.mjs';
 import { until } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, press, saveWordsForMove, sees, write } from '../user.mjs';
 import { DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
@@ -46,7 +46,7 @@ test('two people talk at two nodes, which then fail', async () => {
 
   for (const { page } of [ada, ben]) {
     await page.getByText(/You’re connected through .c\.parley\.test/).waitFor();
-    assert.equal(await page.getByText('Move to this server').count(), 0);
+    await expect(page.getByText('Move to this server')).toHaveCount(0);
   }
 });
 
@@ -63,8 +63,8 @@ test('a page whose node is removed moves at once, with its draft', async () => {
   await hasRemovedItself(ben);
   await chatRow(tab, 'Ada').click();
   await sees(tab, 'Welcome');
-  assert.deepEqual(await texts(tab), ['Hello', 'Welcome']);
-  assert.equal(await composer(tab).inputValue(), 'Half a thought');
+  await expect.poll(() => texts(tab)).toStrictEqual(['Hello', 'Welcome']);
+  await expect(composer(tab)).toHaveValue('Half a thought');
   await ben.close();
 });
 
@@ -72,7 +72,7 @@ test('days of an outage urge no move, and in a move on request a third site that
   await moveClocks(3 * DAY);
   const page = await ada.restart();
   await page.getByText(/You’re connected through .c\.parley\.test/).waitFor();
-  assert.equal(await page.getByText('Move to this server').count(), 0);
+  await expect(page.getByText('Move to this server')).toHaveCount(0);
   await press(page, 'Settings');
   const tab = await beginMove(ada);
   const thief = await ada.context.newPage();
@@ -116,5 +116,5 @@ test('the page stays until its last message is sent', async () => {
   await hasRemovedItself(ada);
   await chatRow(tab, 'Ben').click();
   await sees(tab, 'The last one');
-  assert.deepEqual(await texts(tab), ['Hello', 'Welcome', 'Moving now', 'The last one']);
+  await expect.poll(() => texts(tab)).toStrictEqual(['Hello', 'Welcome', 'Moving now', 'The last one']);
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { converged, directory, NodeProcess, parley, privateNetwork } from '../../nodes.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, moveToNewAddress, press, sees, start, write } from '../user.mjs';
 import { device, firstAdmin, hostName, httpsNode, inviteFriend, join, removeHostName, texts } from './harness.mjs';
 
@@ -42,7 +43,8 @@ test('a page at the old address names the new one, and makes its links for that'
   await server.start();
 
   await asksToMove(await ada.open());
-  assert.equal(await inviteFriend(ada.page), oldLink.replace(oldUrl, server.url));
+  const newLink = await inviteFriend(ada.page);
+  assert.equal(newLink, oldLink.replace(oldUrl, server.url));
 });
 
 test('a newcomer with an old link joins at the new address, and chats with the old one', async () => {
@@ -57,7 +59,7 @@ test('a newcomer with an old link joins at the new address, and chats with the o
   await chatRow(ada.page, 'Hello').click();
   await write(ada.page, 'Welcome');
   await sees(ben.page, 'Welcome');
-  assert.equal(await ben.page.getByText('has a new address').count(), 0);
+  await expect(ben.page.getByText('has a new address')).toHaveCount(0);
 });
 
 test('a member moves with the history', async () => {
@@ -66,7 +68,7 @@ test('a member moves with the history', async () => {
   assert.ok(tab.url().startsWith(server.url), tab.url());
   await chatRow(tab, 'Ben').click();
   await sees(tab, 'Welcome');
-  assert.deepEqual(await texts(tab), ['Hello', 'Welcome']);
+  await expect.poll(() => texts(tab)).toStrictEqual(['Hello', 'Welcome']);
   await write(tab, 'I have moved');
   await sees(ben.page, 'I have moved');
   await ben.close();

@@ -92,7 +92,8 @@ test('beside an open page, only a message that stays unread rings, without its t
   await press(ada.page, 'Settings');
   await say(ben, 'Left unread');
 
-  assert.deepEqual(await rings(), ['Ben | New message']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Ben | New message']);
 });
 
 test('the closed page shows sender and text, also of somebody new, and the service saw neither', async context => {
@@ -104,10 +105,12 @@ test('the closed page shows sender and text, also of somebody new, and the servi
 
   const began = performance.now();
   await say(ben, 'Is the **crane** free?');
-  assert.deepEqual(await rings(), ['Ben | Is the crane free?']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Ben | Is the crane free?']);
   context.diagnostic(`from typing to the notification: ${Math.round(performance.now() - began)} ms`);
   await say(cem, 'I am new');
-  assert.deepEqual(await rings(), ['Ben | Is the crane free?', 'Cem | I am new']);
+  const shownNext = await rings();
+  assert.deepEqual(shownNext, ['Ben | Is the crane free?', 'Cem | I am new']);
 
   for (const { body, headers } of pushes) {
     const { authorization, ...others } = headers;
@@ -121,7 +124,8 @@ test('the closed page shows sender and text, also of somebody new, and the servi
 test('a delete takes the text out of the notification', async () => {
   await remove(ben.page, 'crane');
 
-  assert.deepEqual(await rings(), ['Ben | Message deleted (silent)', 'Cem | I am new']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Ben | Message deleted (silent)', 'Cem | I am new']);
 });
 
 test('a tap opens a chat that the page did not have yet', async () => {
@@ -154,11 +158,13 @@ test('a chat that another device mutes at another node sends no push, until the 
 
   await say(ben, 'Muted');
   await say(cem, 'Not muted');
-  assert.deepEqual(await rings(), ['Cem | Not muted']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Cem | Not muted']);
 
   await moveClocks(3_600_000);
   await say(ben, 'An hour later');
-  assert.deepEqual(await rings(), ['Ben | An hour later', 'Cem | Not muted']);
+  const shownNext = await rings();
+  assert.deepEqual(shownNext, ['Ben | An hour later', 'Cem | Not muted']);
 });
 
 test('the worker opens a message whose key was granted while the page was closed', async () => {
@@ -166,7 +172,8 @@ test('the worker opens a message whose key was granted while the page was closed
   await Promise.all([answered(laptop, 'PUT', a), laptop.page.reload()]);
 
   await say(ben, 'A week later');
-  assert.deepEqual(await rings(), ['Ben | A week later']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Ben | A week later']);
 });
 
 test('a blocked person sends no push', async () => {
@@ -177,7 +184,8 @@ test('a blocked person sends no push', async () => {
 
   await say(cem, 'Blocked');
   await say(ben, 'Not blocked');
-  assert.deepEqual(await rings(), ['Ben | Not blocked']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Ben | Not blocked']);
 });
 
 test('the subscription moves to another node, with the blocks', async () => {
@@ -189,7 +197,8 @@ test('the subscription moves to another node, with the blocks', async () => {
 
   await say(cem, 'Still blocked');
   await say(ben, 'Through the other node');
-  assert.deepEqual(await rings(), ['Ben | Through the other node']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['Ben | Through the other node']);
   assert.notEqual(pushes.at(-1).url, pushes[0].url);
 });
 
@@ -202,7 +211,8 @@ test('with a passphrase a push shows only that there is something new', async ()
   await closePage();
 
   await say(ben, 'Locked away');
-  assert.deepEqual(await rings(), ['New messages | ']);
+  const shown = await rings();
+  assert.deepEqual(shown, ['New messages | ']);
 });
 
 test('the subscription returns with its node, which loses the dead one', async () => {
@@ -217,5 +227,6 @@ test('the subscription returns with its node, which loses the dead one', async (
   await closePage();
   const [listed] = await Promise.all([answered(ada, 'GET', a), unlock()]);
 
-  assert.equal((await listed.json()).subscriptions.length, 1);
+  const body = await listed.json();
+  assert.equal(body.subscriptions.length, 1);
 });

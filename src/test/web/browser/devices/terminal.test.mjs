@@ -52,7 +52,8 @@ test('the terminal has what the browser has chosen, and each lists the other', a
   await choose('Zoë', 'Unmute');
   const inbox = await inboxUntil(lines => /"Zo.+" \(pinned\)/.test(lines));
   assert.ok(!inbox.includes(self), inbox);
-  assert.match(await chat('devices', '--name', 'Desk'), /^.*"Desk".*this device\n.*Chrome.*$/);
+  const devices = await chat('devices', '--name', 'Desk');
+  assert.match(devices, /^.*"Desk".*this device\n.*Chrome.*$/);
   await ada.page.getByText('A new device logged in').waitFor();
 });
 
@@ -70,13 +71,16 @@ test('both have the same Note to self', async () => {
   await inboxUntil(lines => lines.includes('Note to self  you> Buy rope'));
   await chat('send', self, 'And tar');
   await sees(ada.page, 'And tar');
-  assert.equal((await chat('read', '--json', self)).split('\n').length, 2);
+  const notes = await chat('read', '--json', self);
+  assert.equal(notes.split('\n').length, 2);
 });
 
 test('a chat that the browser deletes is gone from the terminal', async () => {
-  assert.match(await chat('read', friend), /under the oar/);
+  const before = await chat('read', friend);
+  assert.match(before, /under the oar/);
   await choose('Zoë', 'Delete chat');
   await ada.page.mouse.move(0, 0);
   await inboxUntil(lines => !lines.includes(friend));
-  assert.equal(await chat('read', friend), '');
+  const after = await chat('read', friend);
+  assert.equal(after, '');
 });

@@ -1,6 +1,6 @@
 // A thief has a device that is logged in. Each test goes on where the one before has ended.
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { chatRow, newClosedGroup, press, sees, write } from '../user.mjs';
 import { copyOf, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
@@ -61,7 +61,7 @@ async function assertRefused(node, group) {
   await open(thief, group);
   await sees(page, 'before');
   await page.getByText(/You can’t send messages/).waitFor();
-  assert.deepEqual(await texts(page), ['before']);
+  await expect.poll(() => texts(page)).toStrictEqual(['before']);
 }
 
 test('the owner locks the thief out, and is back in all groups', async () => {
@@ -81,7 +81,7 @@ test('the owner locks the thief out, and is back in all groups', async () => {
   for (const group of ['Rowing', 'Choir']) {
     await tell(ada, dora, group, 'after');
     await tell(dora, ada, group, 'I am back');
-    assert.deepEqual(await texts(dora.page), ['before', 'after', 'I am back']);
+    await expect.poll(() => texts(dora.page)).toStrictEqual(['before', 'after', 'I am back']);
   }
   await dora.close();
 });
@@ -119,7 +119,7 @@ test('an admin undoes a thief who was first', async () => {
   await putBack('Sailing', 'You confirmed this');
   await tell(ada, eve, 'Sailing', 'after');
   await tell(eve, ada, 'Sailing', 'I am back');
-  assert.deepEqual(await texts(eve.page), ['before', 'after', 'I am back']);
+  await expect.poll(() => texts(eve.page)).toStrictEqual(['before', 'after', 'I am back']);
   // The owner has no lookalike’s tag.
   await chatRow(ada.page, 'Sailing').filter({ hasNotText: /#\d/ }).waitFor();
   await assertRefused(b, 'Sailing');

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { directory, parley, parleyWith } from '../../nodes.mjs';
+import { expect } from '../expect.mjs';
 import { chatRow, confirm, newClosedGroup, press, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
@@ -18,8 +19,8 @@ const receipts = page => page.getByRole('switch', { name: 'Read receipts' });
 async function writeDown(page) {
   await press(page, /^Recovery words/);
   await press(page, 'Show words');
+  await expect(page.locator('.word-list .name')).toHaveCount(12);
   const shown = await page.locator('.word-list .name').allTextContents();
-  assert.equal(shown.length, 12);
   await press(page, 'I’ve written them down');
   await field(page).fill(shown.join(' '));
   await confirm(page, 'Confirm words');
@@ -84,14 +85,15 @@ test('the page reminds of the words until they are typed back', async () => {
   words = await writeDown(page);
   await press(page, 'Back');
   await chatRow(page, 'Rowing').waitFor();
-  assert.equal(await reminder.count(), 0);
+  await expect(reminder).toHaveCount(0);
 });
 
 test('the words of the page open its messages in the terminal', async () => {
   writeFileSync(`${directory}/passphrase`, 'secret');
   const key = ['--key', 'ada.json', '--passphrase-file', 'passphrase'];
   await parleyWith({ input: words.join(' ') }, 'key', 'import', '--light', ...key);
-  assert.match(await parley('chat', '--node', a.plainUrl, ...key, 'inbox'), /Training 0[^]*Answer 0/);
+  const inbox = await parley('chat', '--node', a.plainUrl, ...key, 'inbox');
+  assert.match(inbox, /Training 0[^]*Answer 0/);
 });
 
 test('two people talk for 200 days', async () => {
@@ -128,11 +130,11 @@ test('a phone from the words alone has all chats, messages and settings', async 
   for (const all of [inDialog, inGroup]) {
     await chatRow(page, all.at(-1)).click();
     for (const text of all) await sees(page, text);
-    assert.deepEqual(await texts(page), all);
+    await expect.poll(() => texts(page)).toStrictEqual(all);
     await press(page, /^Back/);
   }
   await press(page, 'Settings');
-  assert.equal(await receipts(page).isChecked(), false);
+  await expect(receipts(page)).not.toBeChecked();
 });
 
 test('the phone locks the lost device out, and then only its new words work', async () => {

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { ALL_LOOKS } from '../browser.mjs';
+import { expect } from '../expect.mjs';
 import { applyLook, LOOKS, overflowing } from '../looks.mjs';
 import { SCREENS } from '../screens/all.mjs';
 import { visit } from './visit.mjs';
@@ -30,14 +31,17 @@ for (const [index, { name, query, steps }] of SCREENS.entries()) {
   if (!wanted.test(name) || (!ALL_LOOKS && index % EVERY !== 0)) continue;
   for (const phone of ALL_LOOKS ? [true, false] : [index % (2 * EVERY) === 0]) {
     test(`${name}: fits a ${phone ? 'phone' : 'desktop'} and is accessible`, () =>
-      visit(query, { phone, bypassCSP: true, reducedMotion: 'reduce' }, async page => {
+      visit(query, { phone, bypassCSP: true }, async page => {
         await steps(page);
         for (const [lookName, look] of Object.entries(LOOKS)) {
           if (Boolean(look.phone) !== phone) continue;
           await applyLook(page, look);
-          assert.deepEqual(await overflowing(page), [], lookName);
+          await expect.poll(() => overflowing(page), lookName).toStrictEqual([]);
           const checks = ALL_LOOKS ? FOR_AXE.includes(lookName) : ['phone-night', 'desktop'].includes(lookName);
-          if (checks) assert.deepEqual(await violations(page), [], lookName);
+          if (checks) {
+            const found = await violations(page);
+            assert.deepEqual(found, [], lookName);
+          }
         }
       }));
   }

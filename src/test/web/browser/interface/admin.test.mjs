@@ -1,5 +1,5 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { admin, choose, flood } from '../screens/admin.mjs';
 import { node } from '../screens/operator.mjs';
 import { inNetwork, press, see } from '../screens/steps.mjs';
@@ -19,12 +19,12 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
     await flood(page);
     await admin()(page);
     await page.getByRole('heading', { name: /Data from strangers is coming from .Ben’s Raspberry Pi/ }).waitFor();
-    assert.match(await card(page, 'Nodes').locator('.row').first().textContent(), /Raspberry Pi.*4\.1 GB/);
+    await expect(card(page, 'Nodes').locator('.row').first()).toHaveText(/Raspberry Pi.*4\.1 GB/);
     await press('Remove node')(page);
     await see(/joined with its link are removed too: .Shed/)(page);
     await confirm(page, 'Remove and delete data');
     await page.getByRole('heading', { name: 'Parley is working' }).waitFor();
-    assert.deepEqual(await changes(page), ['removeNode purge']);
+    await expect.poll(() => changes(page)).toStrictEqual(['removeNode purge']);
     await page.locator('h1:focus').waitFor();
   }));
 
@@ -33,7 +33,7 @@ test('admins and operators see whether the network would survive a bad day, and 
     const facts = card(page, 'Would the network survive a bad day?');
     await admin('unprepared')(page);
     await facts.getByText('The last backup was made 3 hours ago.').waitFor();
-    assert.deepEqual(await facts.locator('code').allTextContents(), ['parley save-keys']);
+    await expect(facts.locator('code')).toHaveText(['parley save-keys']);
     await inNetwork()(page);
     await node('unprepared')(page);
     await page.getByRole('heading', { name: 'isn’t ready for a bad day' }).waitFor();
@@ -45,13 +45,13 @@ test('an admin gets the operator’s cards too, an operator only those, and a me
   visit('#operator', {}, async page => {
     await admin()(page);
     await card(page, 'Tools').waitFor();
-    assert.equal(await card(page, 'Nodes').count(), 1);
+    await expect(card(page, 'Nodes')).toHaveCount(1);
     await press('Cloud')(page);
     await press('Connection and sync')(page);
     await page.getByRole('button', { name: 'Compare records' }).waitFor();
     await inNetwork()(page);
     await page.getByRole('heading', { name: 'Server status' }).waitFor();
-    for (const name of ['People', 'Settings', 'Let other nodes join']) assert.equal(await card(page, name).count(), 0);
+    for (const name of ['People', 'Settings', 'Let other nodes join']) await expect(card(page, name)).toHaveCount(0);
     await node('stranger')(page);
     await page.getByRole('heading', { name: 'This page is for the network’s admins' }).waitFor();
   }));
@@ -68,7 +68,7 @@ test('10 000 people are sorted, searched and shown in steps', () =>
       .waitFor();
     await press('Show more')(page);
     await rows.nth(104).waitFor();
-    assert.equal(await rows.count(), 105);
+    await expect(rows).toHaveCount(105);
     await page.getByLabel('Search people').fill('9001');
     await rows.nth(1).waitFor({ state: 'detached' });
   }));
@@ -85,10 +85,9 @@ test('an admin changes a role, and removes a person with what was selected', () 
     await page.getByLabel('Turn off 1 other invite link').check();
     await confirm(page, 'Remove');
     await page.getByRole('button', { name: /Options for .Ada/ }).waitFor({ state: 'detached' });
-    assert.deepEqual(await changes(page), [
-      `setNetworkRole ${ADA} member`,
-      `removeFromNetwork ${ADA} withUsedLinks withLetIn withLinks`,
-    ]);
+    await expect
+      .poll(() => changes(page))
+      .toStrictEqual([`setNetworkRole ${ADA} member`, `removeFromNetwork ${ADA} withUsedLinks withLetIn withLinks`]);
   }));
 
 test('settings apply at once, but a shorter time is confirmed first', () =>
@@ -97,7 +96,7 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
     const days = page.getByLabel('Keep messages for', { exact: true });
     await days.selectOption('7');
     await confirm(page, 'Cancel');
-    assert.equal(await days.inputValue(), '365');
+    await expect(days).toHaveValue('365');
     await days.selectOption('30');
     await confirm(page, 'Shorten the time');
     const fileDays = page.getByLabel('Keep files for', { exact: true });
@@ -106,13 +105,15 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
     await fileDays.selectOption('Same as messages');
     await page.getByLabel('Largest file').selectOption('No limit');
     await page.getByLabel('Storage per person').selectOption('No limit');
-    assert.deepEqual(await changes(page), [
-      'configure {"messageDays":30}',
-      'configure {"fileDays":7}',
-      'configure {"fileDays":0}',
-      'configure {"largestFile":0}',
-      'configure {"quota":0}',
-    ]);
+    await expect
+      .poll(() => changes(page))
+      .toStrictEqual([
+        'configure {"messageDays":30}',
+        'configure {"fileDays":7}',
+        'configure {"fileDays":0}',
+        'configure {"largestFile":0}',
+        'configure {"quota":0}',
+      ]);
   }));
 
 test('the link for a new node is made once, and can be turned off', () =>
@@ -127,7 +128,7 @@ test('the link for a new node is made once, and can be turned off', () =>
     await row.getByRole('button', { name: 'Turn off' }).click();
     await confirm(page, 'Turn off');
     await row.waitFor({ state: 'detached' });
-    assert.deepEqual(await changes(page), ['forNode 1 1', 'revoke']);
+    await expect.poll(() => changes(page)).toStrictEqual(['forNode 1 1', 'revoke']);
   }));
 
 test('the link of a report purges only for an admin who confirms it', () => {
@@ -136,8 +137,8 @@ test('the link of a report purges only for an admin who confirms it', () => {
     await see('Only an admin of this network')(page);
     await inNetwork({ role: 'admin' })(page);
     await see('check that you trust the report')(page);
-    assert.deepEqual(await changes(page), []);
+    await expect.poll(() => changes(page)).toStrictEqual([]);
     await confirm(page, 'Remove from the server');
-    assert.deepEqual(await changes(page), [`purge {"messages":["${id}"]}`]);
+    await expect.poll(() => changes(page)).toStrictEqual([`purge {"messages":["${id}"]}`]);
   });
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { withEmojiFont } from '../screens/changes.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
 import { chat, details, press, see, steps } from '../screens/steps.mjs';
@@ -24,11 +25,11 @@ test('a finger reacts from the sheet, and a tap on a reaction shows who has reac
     await sheet.getByRole('button', { name: /^Remove my .👍/u }).tap();
     await button(message, '🙏 1', { pressed: false }).tap();
     await sheet.getByText('Jonas Weber').waitFor();
-    assert.deepEqual(await callsOf(page, 'react'), ['react 👍', 'react ']);
+    await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react 👍', 'react ']);
     await sheet.getByRole('button', { name: /^React with .🙏/u }).tap();
     await longPress(button(message, '🙏 2', { pressed: true }));
     await sheet.getByText('Jonas Weber').waitFor();
-    assert.deepEqual(await callsOf(page, 'react'), ['react 👍', 'react ', 'react 🙏']);
+    await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react 👍', 'react ', 'react 🙏']);
   }));
 
 test('the keyboard reaches the quick reactions of the menu, and the mouse those of the tools', () =>
@@ -40,7 +41,7 @@ test('the keyboard reaches the quick reactions of the menu, and the mouse those 
     await message.getByTitle('Mara').waitFor();
     await button(message, 'React').click();
     await page.getByRole('menuitemcheckbox', { name: '❤️', checked: true }).click();
-    assert.deepEqual(await callsOf(page, 'react'), ['react ❤️', 'react ']);
+    await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react ❤️', 'react ']);
   }));
 
 test('the picker loads when it opens, searches, and remembers emoji and the skin tone', () =>
@@ -66,7 +67,7 @@ test('the picker loads when it opens, searches, and remembers emoji and the skin
     await search.fill('anchor');
     await search.press('Enter');
     // Without a variation selector, as keyboards send it.
-    assert.deepEqual(await callsOf(page, 'react'), ['react \u2693']);
+    await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react \u2693']);
     assert.equal(fetched.length, 1);
   }));
 
@@ -96,7 +97,7 @@ test('the picker can try again after a failure, and hides what the system draws 
     )(page);
     const count = name => page.locator(`.emoji-grid [aria-label="${name}"]`).count();
     const names = ['melting face', 'polar bear', 'flag: Germany', 'bear', 'flag: France'];
-    assert.deepEqual(await Promise.all(names.map(count)), [0, 0, 0, 1, 1]);
+    await expect.poll(() => Promise.all(names.map(count))).toStrictEqual([0, 0, 0, 1, 1]);
   }));
 
 test('editing puts the draft aside, and Escape or saving brings it back', () =>
@@ -112,7 +113,7 @@ test('editing puts the draft aside, and Escape or saving brings it back', () =>
     await row(page, 'I have one.').press('e');
     await composerHas(page, 'I have one.');
     await composer.fill('Never mind');
-    assert.equal(await page.evaluate(() => window.parley.opened.value.conversation.value.draft), 'My draft');
+    await expect.poll(() => page.evaluate(() => window.parley.opened.value.conversation.value.draft)).toBe('My draft');
     await composer.press('Escape');
     await composerHas(page, 'My draft');
 
@@ -122,7 +123,7 @@ test('editing puts the draft aside, and Escape or saving brings it back', () =>
     await composer.press('Enter');
     await row(page, 'I have two.').getByText('edited').waitFor();
     await composerHas(page, 'My draft');
-    assert.deepEqual(await callsOf(page, 'edit'), ['edit {"text":"I have two."}']);
+    await expect.poll(() => callsOf(page, 'edit')).toStrictEqual(['edit {"text":"I have two."}']);
   }));
 
 test('an edit keeps mentions and formatting', () =>
@@ -144,7 +145,7 @@ test('an edit keeps mentions and formatting', () =>
     for (const key of ['Home', 'O', 'Space', 'Enter']) await page.keyboard.press(key);
     await see('edited')(page);
     const edit = { text: 'O **Hi** @Ken', markdown: true, mentions: [{ start: 9, end: 13, address }] };
-    assert.deepEqual(await callsOf(page, 'edit'), [`edit ${JSON.stringify(edit)}`]);
+    await expect.poll(() => callsOf(page, 'edit')).toStrictEqual([`edit ${JSON.stringify(edit)}`]);
   }));
 
 test('a message that is deleted or disappears leaves the composer too', () =>
@@ -163,7 +164,8 @@ test('a message that is deleted or disappears leaves the composer too', () =>
     await composerHas(page, 'Thanks, I will print it.');
     await alter(own);
     await composerHas(page, '');
-    assert.doesNotMatch(await page.locator('body').textContent(), /tide table|print it/);
+    const remaining = await page.locator('body').textContent();
+    assert.doesNotMatch(remaining, /tide table|print it/);
   }));
 
 test('the viewer reacts to a photo, and closes when the photo is deleted', () =>
@@ -174,7 +176,7 @@ test('the viewer reacts to a photo, and closes when the photo is deleted', () =>
     await message.locator('.photo img').click();
     await button(page.locator('.viewer'), 'React').click();
     for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
-    assert.deepEqual(await callsOf(page, 'react'), ['react 🙏']);
+    await expect.poll(() => callsOf(page, 'react')).toStrictEqual(['react 🙏']);
     const deleted = id => window.parley.alter(window.chatNamed('Rowing club'), id, { content: { type: 'deleted' } });
     await page.evaluate(deleted, await message.getAttribute('id'));
     await page.locator('.viewer').waitFor({ state: 'detached' });
@@ -196,7 +198,7 @@ test('a message is forwarded to the chosen chats, and only those where the user 
   visit('', {}, async page => {
     await steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Forward'))(page);
     await page.getByRole('checkbox', { name: 'Rowing club' }).check();
-    assert.equal(await page.getByRole('checkbox', { name: 'Node news' }).count(), 0);
+    await expect(page.getByRole('checkbox', { name: 'Node news' })).toHaveCount(0);
     await page.getByRole('searchbox', { name: 'Search chats' }).fill('ada');
     await page.getByRole('checkbox', { name: 'Ada' }).check();
     await steps(press('Forward to 2 chats'), see('Forwarded to 2 chats'), chat('Ada'))(page);
@@ -231,7 +233,7 @@ test('editing does not count as typing', () =>
     await composer.press('ArrowUp');
     await composerHas(page, 'Wich boat?');
     await composer.fill('Which boat?');
-    assert.equal(await page.evaluate(() => window.typed), 1);
+    await expect.poll(() => page.evaluate(() => window.typed)).toBe(1);
   }));
 
 test('a timer shows in the details, the header and the chat; in a group only admins set it', () =>
@@ -241,10 +243,10 @@ test('a timer shows in the details, the header and the chat; in a group only adm
     await press('Save')(page);
     await page.locator('.chat-header', { hasText: /Messages disappear after .4 weeks/ }).waitFor();
     await page.locator('.event-line', { hasText: 'You set messages to disappear after 4 weeks.' }).waitFor();
-    assert.deepEqual(await callsOf(page, 'setTimer'), ['setTimer 2419200']);
+    await expect.poll(() => callsOf(page, 'setTimer')).toStrictEqual(['setTimer 2419200']);
 
     await steps(details('Node news'), press('Disappearing messages'), see('Only admins can change this.'))(page);
-    assert.equal(await page.getByRole('radio').count(), 0);
+    await expect(page.getByRole('radio')).toHaveCount(0);
   }));
 
 test('a change that fails says so, and an edit keeps its text', () =>
@@ -262,7 +264,7 @@ test('a change that fails says so, and an edit keeps its text', () =>
     await composer.fill('I cannot.');
     await composer.press('Enter');
     await page.locator('.composer').getByRole('alert').getByText('That didn’t work.').waitFor();
-    assert.equal(await composer.inputValue(), 'I cannot.');
+    await expect(composer).toHaveValue('I cannot.');
 
     // The server refuses them later.
     await page.evaluate(

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { messageMenu } from '../screens/chat.mjs';
 import { chat, details } from '../screens/steps.mjs';
 import { longPress, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
-const PHONE = { phone: true, reducedMotion: 'reduce' };
+const PHONE = { phone: true };
 
 const messageWith = (page, text) => page.locator('.message', { hasText: text }).last();
 
@@ -30,14 +32,15 @@ test('ticks say how far a message has come, and its info says more', async () =>
     await page.keyboard.press('Enter');
     const sent = messageWith(page, 'See you');
     await sent.getByRole('img', { name: 'Sent' }).waitFor();
-    assert.equal(await page.locator('[data-arrived]').count(), 1, 'only the new message rises');
+    const rising = await page.locator('[data-arrived]').count();
+    assert.equal(rising, 1, 'only the new message rises');
     const deliver = state => page.evaluate(next => window.parley.deliver(window.parley.opened.value.id, next), state);
     await deliver({ state: 'waiting', offline: false });
     await sent.getByRole('img', { name: 'Sending…' }).waitFor();
     await deliver({ state: 'failed', problem: { code: 'node_unavailable' } });
     await sent.getByRole('alert').getByText('Not sent.').waitFor();
     await sent.getByRole('button', { name: 'Try again' }).click();
-    assert.match((await calls(page)).at(-1), /^retry /);
+    await expect.poll(async () => (await calls(page)).at(-1)).toMatch(/^retry /);
 
     await sent.press('i');
     await deliver({ state: 'sent' });
@@ -46,7 +49,7 @@ test('ticks say how far a message has come, and its info says more', async () =>
     await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('checkCopies ')));
     await deliver({ state: 'on_nodes', nodes: 3 });
     await info.getByText('Stored on 3 servers').waitFor();
-    assert.doesNotMatch(await info.textContent(), /[0-9a-f]{8}/);
+    await expect(info).not.toHaveText(/[0-9a-f]{8}/);
 
     await page.evaluate(() => (window.parley.opened.value.checkCopies = async () => 'missing'));
     await deliver({ state: 'waiting', offline: false });
@@ -70,12 +73,12 @@ test('messages that are typed faster than they are stored stay separate, and fai
     await page.locator('#composer:focus').waitFor();
 
     await page.keyboard.type('ok\nyes\nbad 1\nbad 2\nno\nso');
-    assert.equal(await page.locator('#composer').inputValue(), 'so');
+    await expect(page.locator('#composer')).toHaveValue('so');
     await page.evaluate(() => window.store());
 
     await page.locator('.own .text').getByText('no', { exact: true }).waitFor();
-    assert.deepEqual(await calls(page), ['send ok', 'send yes', 'send no']);
-    assert.equal(await page.locator('#composer').inputValue(), 'bad 1\nbad 2\nso');
+    await expect.poll(() => calls(page)).toStrictEqual(['send ok', 'send yes', 'send no']);
+    await expect(page.locator('#composer')).toHaveValue('bad 1\nbad 2\nso');
     await page.locator('.composer').getByRole('alert').waitFor();
   });
 });
@@ -99,15 +102,21 @@ test('the field grows with wrapped text up to six lines, and Send leaves the foc
   await visit('', PHONE, async page => {
     await chat('Ada')(page);
     const field = page.locator('#composer');
-    const heightWith = async text => (await field.fill(text), (await field.boundingBox()).height);
-    assert.equal(await heightWith('One line'), 44);
-    assert.equal(await heightWith('One line\n'), 66);
-    assert.equal(await heightWith('Many words. '.repeat(60)), 154);
+    for (const [text, height] of [
+      ['One line', 44],
+      ['One line\n', 66],
+      ['Many words. '.repeat(60), 154],
+    ]) {
+      await field.fill(text);
+      await expect.poll(() => field.boundingBox()).toMatchObject({ height });
+    }
 
     await field.evaluate(field => field.addEventListener('blur', () => (window.blurred = true)));
     await page.getByRole('button', { name: 'Send' }).tap();
     await page.locator('.own', { hasText: 'Many words.' }).waitFor();
-    assert.deepEqual(await page.evaluate(() => [document.activeElement.id, window.blurred]), ['composer', undefined]);
+    await expect
+      .poll(() => page.evaluate(() => [document.activeElement.id, window.blurred]))
+      .toStrictEqual(['composer', undefined]);
   });
 });
 
@@ -115,7 +124,7 @@ test('on a phone a swipe, a long press and a button each lead to a reply', async
   await visit('', PHONE, async page => {
     await chat('Harbour crew')(page);
     const short = messageWith(page, 'Right.');
-    assert.equal((await short.boundingBox()).height + 8, 59);
+    await expect.poll(() => short.boundingBox()).toMatchObject({ height: 51 });
     const expectReply = async () => {
       await page.locator('.reply-bar', { hasText: 'Right.' }).waitFor();
       await page.locator('#composer:focus').waitFor();
@@ -125,7 +134,7 @@ test('on a phone a swipe, a long press and a button each lead to a reply', async
 
     await swipe(short, 40);
     await swipe(short, -100);
-    assert.equal(await page.locator('.reply-bar').count(), 0);
+    await expect(page.locator('.reply-bar')).toHaveCount(0);
     await swipe(short, 100);
     await expectReply();
 
@@ -147,12 +156,14 @@ test('the tools stand beside a bubble and inside the pane, however wide the bubb
     for (const text of ['The ferry is at nine', 'Yes, in four minutes', 'Good.']) {
       const row = messageWith(page, text);
       await row.hover();
-      const [tools, bubble] = await Promise.all(
-        ['.message-tools', '.bubble'].map(one => row.locator(one).boundingBox()),
-      );
-      assert.ok(tools.x >= pane.x && tools.x + tools.width <= pane.x + pane.width, text);
-      assert.ok(tools.x >= bubble.x + bubble.width || tools.x + tools.width <= bubble.x, text);
-      assert.equal(tools.y, bubble.y, text);
+      await eventually(async () => {
+        const [tools, bubble] = await Promise.all(
+          ['.message-tools', '.bubble'].map(one => row.locator(one).boundingBox()),
+        );
+        assert.ok(tools.x >= pane.x && tools.x + tools.width <= pane.x + pane.width, text);
+        assert.ok(tools.x >= bubble.x + bubble.width || tools.x + tools.width <= bubble.x, text);
+        assert.equal(tools.y, bubble.y, text);
+      });
     }
     await messageWith(page, 'Good.').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy text' }).click();
@@ -164,8 +175,8 @@ test('unreadable messages are one line, also across days', async () => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const line = page.locator('.stretch-line');
-    assert.match(await line.textContent(), /28.? messages will follow when another member/);
-    assert.equal(await page.locator('.date-line:has(~ .stretch-line)').count(), 0);
+    await expect(line).toHaveText(/28.? messages will follow when another member/);
+    await expect(page.locator('.date-line:has(~ .stretch-line)')).toHaveCount(0);
     await page.getByText(/Jonas Weber.? added you\./).waitFor();
 
     await chat('Harbour crew')(page);
@@ -192,8 +203,8 @@ test('more unreadable messages than the window holds load only on request', asyn
       window.parley.opened.value.messages.subscribe(() => (window.moves = (window.moves ?? -1) + 1)),
     );
     await settle(page);
-    assert.equal(await page.evaluate(() => window.moves), 0);
-    assert.equal(await unread(page), 0);
+    await expect.poll(() => page.evaluate(() => window.moves)).toBe(0);
+    await expect.poll(() => unread(page)).toBe(0);
 
     await page.getByRole('button', { name: 'Show earlier messages' }).click();
     await messageWith(page, 'Thanks, I will print it.').waitFor();
@@ -207,11 +218,11 @@ test('a chat under its details or its search marks nothing as read, and Back clo
     await details('Ada')(page);
     await write(page, 'Are you there?');
     await settle(page);
-    assert.equal(await unread(page), 1);
+    await expect.poll(() => unread(page)).toBe(1);
 
     await page.locator('.details-pane').getByRole('button', { name: 'Search' }).tap();
     await page.locator('.at-chat #chat-search:focus').waitFor();
-    assert.equal(await unread(page), 1);
+    await expect.poll(() => unread(page)).toBe(1);
     await page.evaluate(() => history.back());
     await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
 
@@ -230,7 +241,7 @@ test('a message that waits for its reader says why, and one that is not encrypte
     await chat('Ada')(page);
     await write(page, 'In the open', { encrypted: false });
     await messageWith(page, 'In the open').getByText('Not encrypted').waitFor();
-    assert.equal(await page.locator('.chat').getByText('encrypted').count(), 1);
+    await expect(page.locator('.chat').getByText('encrypted')).toHaveCount(1);
   });
 });
 
@@ -239,12 +250,8 @@ test('a message request must be accepted before the user can answer, and blockin
     await chat('Ken Ōtа')(page);
     const request = page.getByRole('group', { name: 'Message request' });
     await messageMenu('It’s me')(page);
-    assert.deepEqual(await page.getByRole('menuitem').locator('span').allTextContents(), [
-      'Copy text',
-      'Forward',
-      'Info',
-    ]);
-    assert.equal(await page.getByRole('menuitemcheckbox').count(), 0);
+    await expect(page.getByRole('menuitem').locator('span')).toHaveText(['Copy text', 'Forward', 'Info']);
+    await expect(page.getByRole('menuitemcheckbox')).toHaveCount(0);
     await page.keyboard.press('Escape');
     await request.getByRole('button', { name: 'Block' }).click();
     await page.getByRole('button', { name: 'Undo' }).click();
@@ -252,7 +259,7 @@ test('a message request must be accepted before the user can answer, and blockin
     await chat('Ken Ōtа')(page);
     await request.getByRole('button', { name: 'Accept' }).click();
     await page.locator('#composer:focus').waitFor();
-    assert.match((await calls(page)).join('\n'), /^block .*\naccept \w+$/);
+    await expect.poll(async () => (await calls(page)).join('\n')).toMatch(/^block .*\naccept \w+$/);
   });
 });
 
@@ -283,15 +290,15 @@ test('markup and disguised links stay text', async () => {
     for (const text of ['<img src=x onerror=alert(1)>', 'https://example.org@198.51.100.7/', 'javascript:alert(1)']) {
       await write(page, text);
       await last.getByText(text, { exact: false }).waitFor();
-      assert.equal(await last.textContent(), text);
+      await expect(last).toHaveText(text);
     }
-    assert.equal(await last.locator('img').count(), 0);
-    assert.equal(await page.locator('a[href*="198.51"], a[href^="javascript"]').count(), 0);
+    await expect(last.locator('img')).toHaveCount(0);
+    await expect(page.locator('a[href*="198.51"], a[href^="javascript"]')).toHaveCount(0);
     await write(page, 'https://аррle.com/login');
     const link = last.locator('a');
     await link.waitFor();
-    assert.equal(await link.textContent(), 'https://xn--le-6kc8da.com/login');
-    assert.equal(await link.getAttribute('rel'), 'noopener noreferrer');
+    await expect(link).toHaveText('https://xn--le-6kc8da.com/login');
+    await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
   });
 });
 
@@ -305,5 +312,5 @@ test('a chat on a phone says so when a wrong clock keeps it offline', () =>
     });
     const strip = page.locator('.chat .strip');
     while ((await strip.count()) === 0) await page.clock.runFor(1_000);
-    assert.match(await strip.innerText(), /clock is .*ahead/);
+    await expect(strip).toHaveText(/clock is .*ahead/, { useInnerText: true });
   }));

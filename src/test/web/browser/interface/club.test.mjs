@@ -1,5 +1,5 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
 import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
@@ -14,10 +14,7 @@ test('a run of joins and leaves is one line, and the details of a listed group h
     await chat('Rowing club')(page);
     await comings(page);
     await see('left the group')(page);
-    assert.match(
-      await page.locator('.event-line').last().textContent(),
-      /and .?1.? more.? joined\. .* left the group\./,
-    );
+    await expect(page.locator('.event-line').last()).toHaveText(/and .?1.? more.? joined\. .* left the group\./);
 
     await details('Rowing club')(page);
     const link = page.getByRole('button', { name: 'Invite with a link' });
@@ -38,7 +35,7 @@ test('an admin declines one person and approves all others', () =>
     await press('Approve all')(page);
     await confirm(page, 'Approve');
     await page.getByRole('dialog').first().waitFor({ state: 'detached' });
-    assert.deepEqual(await calls(page), ['decline Eve', 'approve Noor Tom']);
+    await expect.poll(() => calls(page)).toStrictEqual(['decline Eve', 'approve Noor Tom']);
   }));
 
 test('a member passes on the poster’s link, and prints a page with only the poster', () =>
@@ -51,8 +48,10 @@ test('a member passes on the poster’s link, and prints a page with only the po
     await press('Print poster')(page);
     await called(page, 'print');
     await page.emulateMedia({ media: 'print' });
-    assert.match(await page.locator('body').innerText(), /^Riverside Rowing\s+Scan this.*\s+https:\S+#join=\w+$/);
-    assert.ok((await page.locator('.poster .qr').boundingBox()).width > 400);
+    await expect(page.locator('body')).toHaveText(/^Riverside Rowing\s+Scan this.*\s+https:\S+#join=\w+$/, {
+      useInnerText: true,
+    });
+    await expect.poll(async () => (await page.locator('.poster .qr').boundingBox()).width).toBeGreaterThan(400);
   }));
 
 test('who carries on a group adds a new account only by ticking it', () =>
@@ -77,8 +76,10 @@ test('the admin’s page begins with people and groups, and makes a group one fo
     await admin()(page);
     await see('Juniors')(page);
     await see('Parley is working')(page);
-    const titles = await page.locator('.board h2').allTextContents();
-    assert.deepEqual(titles.slice(0, 3), ['Waiting for approval', 'People', 'Groups']);
+    const titles = page.locator('.board h2');
+    await expect
+      .poll(async () => (await titles.allTextContents()).slice(0, 3))
+      .toStrictEqual(['Waiting for approval', 'People', 'Groups']);
 
     await press('Juniors')(page);
     await page.getByRole('switch', { name: 'Everybody joins automatically' }).click();

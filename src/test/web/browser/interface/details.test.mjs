@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { member, pick, pressInDetails, pressInSheet } from '../screens/details.mjs';
 import { adaLeft } from '../screens/links.mjs';
 import { chat, details, inNetwork, press, see, steps } from '../screens/steps.mjs';
@@ -13,7 +15,7 @@ const addTwo = steps(pick('Jonas', 'Lena'), pressInSheet('Add 2 people'));
 test('the details show no address, and a person is marked as verified in the sheet of the safety number', () =>
   visit('', {}, async page => {
     await details('Ada')(page);
-    assert.doesNotMatch(await page.locator('.details').innerText(), /0x/);
+    await expect(page.locator('.details')).not.toHaveText(/0x/, { useInnerText: true });
     await page.getByRole('heading', { name: '2 groups in common' }).waitFor();
     await steps(pressInDetails('Safety number'), pressInSheet('Clear verification'))(page);
     await page.getByRole('dialog').getByText('Not verified').waitFor();
@@ -26,12 +28,13 @@ test('the details of a group end in one red row, and "More" has the other action
   visit('', {}, async page => {
     await steps(inNetwork({ role: 'admin' }), details('Rowing club'), pressInDetails(/^More$/))(page);
     await page.getByRole('menu').waitFor();
-    const more = await page.getByRole('menuitem').allInnerTexts();
-    const rows = await page.locator('.details .row').allInnerTexts();
-
-    assert.deepEqual(await page.locator('.details .row.alarm').allInnerTexts(), ['Leave group']);
-    assert.deepEqual(more.slice(1), ['Archive', 'Delete chat', 'Remove from the server…']);
-    assert.ok(!more.some(item => rows.includes(item)));
+    await expect(page.locator('.details .row.alarm')).toHaveText(['Leave group'], { useInnerText: true });
+    await eventually(async () => {
+      const more = await page.getByRole('menuitem').allInnerTexts();
+      const rows = await page.locator('.details .row').allInnerTexts();
+      assert.deepEqual(more.slice(1), ['Archive', 'Delete chat', 'Remove from the server…']);
+      assert.ok(!more.some(item => rows.includes(item)));
+    });
   }));
 
 test('an admin is asked to remove a member who is no longer in the network', () =>
@@ -43,17 +46,17 @@ test('an admin is asked to remove a member who is no longer in the network', () 
       press('Remove from group'),
     )(page);
     await page.locator('.request-bar').waitFor({ state: 'detached' });
-    assert.equal((await callsOf(page, 'remove')).length, 1);
+    await expect.poll(() => callsOf(page, 'remove')).toHaveLength(1);
   }));
 
 test('blocking asks first, and then returns to the list', () =>
   visit('', { phone: true }, async page => {
     await steps(details('Ada'), pressInDetails('Block'))(page);
     await page.getByRole('dialog').getByText('They won’t be told.').waitFor();
-    assert.deepEqual(await callsOf(page, 'block'), []);
+    await expect.poll(() => callsOf(page, 'block')).toStrictEqual([]);
     await pressInSheet('Block')(page);
     await page.locator('.at-list').waitFor();
-    assert.equal((await callsOf(page, 'block')).length, 1);
+    await expect.poll(() => callsOf(page, 'block')).toHaveLength(1);
   }));
 
 test('the menu of a private chat and the sheet of a member can block, and only the first leaves the chat', () =>
@@ -64,7 +67,7 @@ test('the menu of a private chat and the sheet of a member can block, and only t
     await steps(pressInSheet('Close'), closed, chat('Ada'), press('Chat options'), pressInSheet('Block'))(page);
     await steps(see('They won’t be told.'), pressInSheet('Block'))(page);
     await page.locator('.at-list').waitFor();
-    assert.equal((await callsOf(page, 'block')).length, 2);
+    await expect.poll(() => callsOf(page, 'block')).toHaveLength(2);
   }));
 
 test('an admin adds people, and decides in the details or beside the link whether they see earlier messages', () =>
@@ -79,7 +82,7 @@ test('an admin adds people, and decides in the details or beside the link whethe
     await steps(see('You hid earlier messages'), pressInSheet('Close'), closed, details('Node news'))(page);
 
     await page.locator('.details .row', { hasText: name }).getByText('Off', { exact: true }).waitFor();
-    assert.equal(await page.getByRole('switch', { name }).count(), 0);
+    await expect(page.getByRole('switch', { name })).toHaveCount(0);
   }));
 
 test('removing a member offers to remove the people whom that member added, and keeps the focus in the details', () =>
@@ -87,7 +90,7 @@ test('removing a member offers to remove the people whom that member added, and 
     await steps(member('Harbour crew', 'Ada'), pressInSheet(/^Remove$/))(page);
     await page.getByRole('checkbox', { name: 'Wilhelmina' }).check();
     await steps(pressInSheet('Remove 2 people'), closed)(page);
-    assert.equal((await callsOf(page, 'remove')).length, 2);
+    await expect.poll(() => callsOf(page, 'remove')).toHaveLength(2);
     await page.getByRole('heading', { name: '3 members' }).waitFor();
     await page.locator('.details :focus').waitFor();
   }));
@@ -107,10 +110,10 @@ test('undoing an admin’s changes applies only the preview of the date in the f
       await page.getByLabel('Undo changes made since').fill(day);
       await page.waitForFunction(count => window.answers.length === count, index + 1);
     }
-    assert.ok(await page.getByRole('button', { name: 'Remove and undo', exact: true }).isDisabled());
+    await expect(page.getByRole('button', { name: 'Remove and undo', exact: true })).toBeDisabled();
     await page.evaluate(() => window.answers.forEach(answer => answer()));
     await steps(pressInSheet('Remove and undo'), closed)(page);
-    assert.deepEqual(await callsOf(page, 'undo'), ['undo 2']);
+    await expect.poll(() => callsOf(page, 'undo')).toStrictEqual(['undo 2']);
   }));
 
 test('a channel of 10,000 shows its members in steps, finds any of them, and offers a reader no admin’s action', () =>
@@ -124,23 +127,17 @@ test('a channel of 10,000 shows its members in steps, finds any of them, and off
       }));
     });
     await page.getByRole('heading', { name: '10,000 members' }).waitFor();
-    assert.equal(await memberRows(page).count(), 50);
+    await expect(memberRows(page)).toHaveCount(50);
     await pressInDetails('Show more')(page);
     await memberRows(page).nth(50).and(page.locator(':focus')).waitFor();
     await pressInDetails('Search members')(page);
     await page.keyboard.type('reader 9999');
-    assert.deepEqual(await memberRows(page).allInnerTexts(), ['Réader 9999']);
+    await expect(memberRows(page)).toHaveText(['Réader 9999'], { useInnerText: true });
     await page.keyboard.press('Escape');
     await page.getByRole('heading', { name: '10,000 members' }).waitFor();
-    assert.equal(
-      await page
-        .locator('.details')
-        .getByRole('button', { name: /^(Add|Rename)/ })
-        .count(),
-      0,
-    );
+    await expect(page.locator('.details').getByRole('button', { name: /^(Add|Rename)/ })).toHaveCount(0);
     await memberRows(page).first().click();
-    assert.deepEqual(await page.getByRole('dialog').locator('.row').allInnerTexts(), ['Message', 'Block']);
+    await expect(page.getByRole('dialog').locator('.row')).toHaveText(['Message', 'Block'], { useInnerText: true });
   }));
 
 test('an admin renames and mutes a group, and closing the details returns the focus to the chat', () =>

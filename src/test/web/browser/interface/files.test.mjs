@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { keepFor, LOADING, photos, receive, sendLargeFiles, share, textFile } from '../screens/files.mjs';
 import { chat, details, goTo, inNetwork } from '../screens/steps.mjs';
 import { calls, loads, visit } from './visit.mjs';
@@ -20,11 +22,11 @@ test('files and their text go as one message, and are in the composer again if t
     await attached(page)
       .getByRole('button', { name: /refused.txt/ })
       .click();
-    assert.equal(await page.locator('#composer').inputValue(), 'Two files');
+    await expect(page.locator('#composer')).toHaveValue('Two files');
     await page.locator('#composer').press('Enter');
     const sent = page.locator('.message', { hasText: 'Two files' });
     await sent.waitFor();
-    assert.deepEqual(await sent.locator('.document-name').allTextContents(), ['first.txt', 'third.txt']);
+    await expect(sent.locator('.document-name')).toHaveText(['first.txt', 'third.txt']);
   });
 });
 
@@ -76,7 +78,7 @@ test('files can be dropped, pasted and removed again', async () => {
     await attached(page).nth(1).waitFor();
     await attached(page).first().getByRole('button', { name: 'Remove' }).press('Enter');
     await attached(page).nth(1).waitFor({ state: 'detached' });
-    assert.equal(await page.evaluate(() => document.activeElement.id), 'composer');
+    await expect(page.locator('#composer')).toBeFocused();
   });
 });
 
@@ -87,7 +89,7 @@ test('a document shows its name as plain text and its progress, can be cancelled
     await receive(page, { name }, { state: 'failed', reason: 'gone' });
     const message = page.locator('.message').last();
     await message.getByText(name, { exact: true }).waitFor();
-    assert.equal(await message.locator('img').count(), 0);
+    await expect(message.locator('img')).toHaveCount(0);
     const save = message.getByRole('button', { name: 'Save' });
     await save.click();
     await message.getByText(/This file has expired. Ask .Ada Ferreira. to send it again./).waitFor();
@@ -98,7 +100,7 @@ test('a document shows its name as plain text and its progress, can be cancelled
     await message.getByText(/700 kB. of .1.4 MB/).waitFor();
     await message.getByRole('button', { name: 'Cancel the download' }).click();
     await save.dblclick();
-    assert.equal((await called(page, 'cancel')).length, 1);
+    await expect.poll(() => called(page, 'cancel')).toHaveLength(1);
     const download = page.waitForEvent('download');
     const saved = await page.evaluate(async () => {
       const { createObjectURL } = URL;
@@ -109,7 +111,8 @@ test('a document shows its name as plain text and its progress, can be cancelled
       return count;
     });
     assert.equal(saved, 1);
-    assert.match((await download).suggestedFilename(), /html$/);
+    const fileName = (await download).suggestedFilename();
+    assert.match(fileName, /html$/);
   });
 });
 
@@ -138,13 +141,14 @@ test('attack: a photo keeps its place whatever size and preview it claims, and o
         };
       });
       await message.getByText('This photo can’t be shown.').waitFor();
-      assert.deepEqual(await size(), before);
+      const after = await size();
+      assert.deepEqual(after, before);
     }
     await page.evaluate(
       () => (window.state.value = { state: 'here', file: new Blob(['<svg/>']), format: { kind: 'other' } }),
     );
     await message.getByRole('button', { name: 'Save' }).waitFor();
-    assert.equal(await message.locator('.photo, img').count(), 0);
+    await expect(message.locator('.photo, img')).toHaveCount(0);
   });
 });
 
@@ -165,7 +169,7 @@ test('a stranger’s photos are loaded one by one on request, also in the viewer
     await page.getByRole('button', { name: 'Show photo' }).first().click();
     await page.getByRole('button', { name: 'a.jpg' }).click();
     await page.getByRole('dialog').getByRole('img', { name: 'a.jpg' }).waitFor();
-    assert.deepEqual(await loads(page), [`load ${ids[0]} 0`]);
+    await expect.poll(() => loads(page)).toStrictEqual([`load ${ids[0]} 0`]);
   });
 });
 
@@ -181,7 +185,8 @@ test('the menu saves and shares a photo under the ending of what it is, and only
     await page.locator('.photo img').click({ button: 'right' });
     const download = page.waitForEvent('download');
     await item('Save').click();
-    assert.equal((await download).suggestedFilename(), 'photo.html.jpg');
+    const fileName = (await download).suggestedFilename();
+    assert.equal(fileName, 'photo.html.jpg');
     await page.locator('.photo img').click({ button: 'right' });
     await item('Share').click();
     await page.waitForFunction(() => window.shared === 'photo.html.jpg image/jpeg');
@@ -189,7 +194,7 @@ test('the menu saves and shares a photo under the ending of what it is, and only
     await receive(page, { name: 'page.html' });
     await page.locator('.document').click({ button: 'right' });
     await item('Save').waitFor();
-    assert.equal(await item('Share').count(), 0);
+    await expect(item('Share')).toHaveCount(0);
   });
 });
 
@@ -204,11 +209,12 @@ test('a document waits for a lost connection, and is saved when it has arrived',
       () => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }),
     );
     await row(page, id).getByText('Waiting for connection').waitFor();
-    assert.equal(await row(page, id).getByRole('alert').count(), 0);
+    await expect(row(page, id).getByRole('alert')).toHaveCount(0);
     const download = page.waitForEvent('download');
     await setState(page, LOADING);
     await page.evaluate(id => window.parley.files.of(id).finish(), id);
-    assert.equal((await download).suggestedFilename(), 'Tides.pdf');
+    const fileName = (await download).suggestedFilename();
+    assert.equal(fileName, 'Tides.pdf');
   }));
 
 test('old files that the device lacks show as expired, and the storage page warns before it clears the others', () =>
@@ -218,14 +224,14 @@ test('old files that the device lacks show as expired, and the storage page warn
     const lacking = await receive(page, [{ name: 'Tides.pdf' }, video, { milliseconds: 5_000 }]);
     const kept = await receive(page, { name: 'Crew.ods' }, { state: 'absent', stored: true });
     await row(page, lacking).locator('.video').waitFor();
-    assert.equal(await page.locator('.log').getByText('Expired').count(), 0);
+    await expect(page.locator('.log').getByText('Expired')).toHaveCount(0);
     await page.evaluate(() => {
       const now = Date.now;
       Date.now = () => now() + 3 * 86_400_000;
       window.parley.files.days.value = 2;
     });
     await row(page, lacking).getByText('Expired').nth(2).waitFor();
-    assert.equal(await row(page, kept).getByText('Expired').count(), 0);
+    await expect(row(page, kept).getByText('Expired')).toHaveCount(0);
 
     await goTo({ at: 'settings', page: 'storage' })(page);
     await page.getByText('Files are kept for 2 days').waitFor();
@@ -264,7 +270,7 @@ test('an upload keeps its progress without a connection, and a cancel puts its c
     await page.evaluate(() =>
       window.parley.deliver(window.parley.opened.value.id, { state: 'waiting', offline: true, uploaded: 0.5 }),
     );
-    assert.equal(await page.getByRole('progressbar', { name: 'Sending' }).evaluate(({ value }) => value), 0.5);
+    await expect(page.getByRole('progressbar', { name: 'Sending' })).toHaveJSProperty('value', 0.5);
     await page.locator('#composer').fill('And then');
     await page.getByRole('button', { name: 'Cancel sending' }).click();
     await page.waitForFunction(() => document.querySelector('#composer').value === 'For Sunday\nAnd then');
@@ -280,14 +286,15 @@ test('a quote shows that a text has photos, and a voice message is saved under i
       .click({ button: 'right' });
     const download = page.waitForEvent('download');
     await page.getByRole('menuitem', { name: 'Save' }).click();
-    assert.match((await download).suggestedFilename(), /^Voice message \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d/);
+    const fileName = (await download).suggestedFilename();
+    assert.match(fileName, /^Voice message \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d/);
   }));
 
 test('a file that is being sent can be cancelled', async () => {
   await visit('', { phone: true }, async page => {
     await chat('نور')(page);
     const meter = page.getByRole('progressbar', { name: 'Sending' });
-    assert.equal(await meter.evaluate(({ value }) => Math.round(value * 7)), 3);
+    await expect.poll(() => meter.evaluate(({ value }) => Math.round(value * 7))).toBe(3);
     await page.getByRole('button', { name: 'Cancel sending' }).tap();
     await meter.waitFor({ state: 'detached' });
   });
@@ -307,8 +314,10 @@ test('an unreadable file, a large one and the 33rd are refused with a reason, an
 
     await choose(Array.from({ length: 31 }, (_, index) => textFile(`${index}.txt`)));
     await page.getByText('You can send up to 32 files at once.').waitFor();
-    const names = await attached(page).locator('bdi').allTextContents();
-    assert.deepEqual([names.length, names[0], names[1]], [32, 'full.txt', '5000.txt']);
+    await eventually(async () => {
+      const names = await attached(page).locator('bdi').allTextContents();
+      assert.deepEqual([names.length, names[0], names[1]], [32, 'full.txt', '5000.txt']);
+    });
 
     await page.locator('#composer').press('Enter');
     await page.getByText('You can send up to 32 files at once.').waitFor({ state: 'detached' });
@@ -341,7 +350,8 @@ test('an album has full rows, loads only what is in view, and does not move when
       await row(page, id)
         .locator('img')
         .evaluate(image => image.decode());
-      assert.deepEqual(await boxes(id), before);
+      const after = await boxes(id);
+      assert.deepEqual(after, before);
     }
     await page.evaluate(() => window.go({ at: 'list' }));
     const far = await page.evaluate(
@@ -358,7 +368,7 @@ test('an album has full rows, loads only what is in view, and does not move when
     );
     await chat('Ada')(page);
     await page.locator('.message').last().locator('img').waitFor();
-    assert.ok(!(await loads(page)).includes(`load ${far} 0`));
+    await expect.poll(() => loads(page)).not.toContain(`load ${far} 0`);
     await row(page, far).scrollIntoViewIfNeeded();
     await row(page, far).locator('img').waitFor();
   }));
@@ -369,7 +379,7 @@ test('a very large photo waits for a tap, and so does one whose download has fai
     const [small] = photos(1);
     const id = await receive(page, [small, { ...small, size: 90e6 }], { state: 'failed', reason: 'offline' });
     await row(page, id).getByRole('button', { name: 'Couldn’t download this file. Try again' }).click();
-    assert.deepEqual(await loads(page), [`load ${id} 0`]);
+    await expect.poll(() => loads(page)).toStrictEqual([`load ${id} 0`]);
     await row(page, id).getByRole('button', { name: 'Show photo 90 MB' }).click();
     await row(page, id).locator('img').waitFor();
   }));
@@ -395,7 +405,7 @@ test('the list and a reply say what the files of a message are', () =>
   }));
 
 test('the gallery pages through a chat’s files, drops deleted ones, and leads back to the chat', () =>
-  visit('', { phone: true, reducedMotion: 'reduce' }, async page => {
+  visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const ids = await page.evaluate(() => {
       const { parley, people } = window;
@@ -420,7 +430,7 @@ test('the gallery pages through a chat’s files, drops deleted ones, and leads 
     await gallery.getByText('0.txt', { exact: true }).waitFor();
     await page.evaluate(id => window.parley.alter(window.parley.opened.value.id, id), album);
     await gallery.getByText('Crew.ods').waitFor({ state: 'detached' });
-    assert.equal(await gallery.locator('.gallery-line').count(), 62);
+    await expect(gallery.locator('.gallery-line')).toHaveCount(62);
     await gallery.getByRole('button', { name: 'Show in chat' }).last().click();
     await row(page, ids[0]).and(page.locator(':focus')).waitFor();
   }));
@@ -430,13 +440,14 @@ test('the storage page clears a chat’s files after asking, and sets the limit'
     await goTo({ at: 'settings', page: 'storage' })(page);
     const club = page.locator('.page').getByRole('button', { name: 'Rowing club' });
     await club.click();
-    assert.deepEqual(await called(page, 'clear'), []);
+    await expect.poll(() => called(page, 'clear')).toStrictEqual([]);
     await page.getByRole('dialog').getByRole('button', { name: 'Clear' }).click();
     await club.waitFor({ state: 'detached' });
-    assert.deepEqual(await called(page, 'clear'), [`clear ${await page.evaluate(() => window.chatNamed('Rowing'))}`]);
+    const id = await page.evaluate(() => window.chatNamed('Rowing'));
+    await expect.poll(() => called(page, 'clear')).toStrictEqual([`clear ${id}`]);
     await page.getByRole('button', { name: 'Keep up to' }).click();
     await page.getByRole('radio', { name: '2 GB' }).check();
-    assert.equal(await page.evaluate(() => window.parley.settings.value.fileBudget), 2e9);
+    await expect.poll(() => page.evaluate(() => window.parley.settings.value.fileBudget)).toBe(2e9);
   }));
 
 test('the warning about the quota leads to the largest files, which are deleted after asking', () =>
@@ -448,10 +459,10 @@ test('the warning about the quota leads to the largest files, which are deleted 
     await page.getByRole('button', { name: 'Free up space' }).click();
     const largest = page.locator('.page').getByRole('button', { name: /^Final race.mp4.*94 MB.*Ada/ });
     await largest.click();
-    assert.deepEqual(await called(page, 'deleteMessages'), []);
+    await expect.poll(() => called(page, 'deleteMessages')).toStrictEqual([]);
     await page.getByRole('dialog').getByRole('button', { name: 'Delete for everyone' }).click();
     await page.locator('.page').getByText('Final race').waitFor({ state: 'detached' });
-    assert.deepEqual(await called(page, 'deleteMessages'), [`deleteMessages ${id}`]);
+    await expect.poll(() => called(page, 'deleteMessages')).toStrictEqual([`deleteMessages ${id}`]);
   }));
 
 test('a share joins the draft of the chosen chat, once, and is not sent', () =>
@@ -464,6 +475,6 @@ test('a share joins the draft of the chosen chat, once, and is not sent', () =>
     await attached(page).filter({ hasText: 'tides.txt' }).waitFor();
     await chat('Rowing club')(page);
     await chat('Ada')(page);
-    assert.equal(await page.locator('#composer').inputValue(), 'Look:\nTide tables');
-    assert.deepEqual(await called(page, 'send'), []);
+    await expect(page.locator('#composer')).toHaveValue('Look:\nTide tables');
+    await expect.poll(() => called(page, 'send')).toStrictEqual([]);
   }));

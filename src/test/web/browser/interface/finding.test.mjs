@@ -1,6 +1,7 @@
 // The filters of the search, jumping from a quote to its message, and messages that somebody lacks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { gap, replyTo } from '../screens/finding.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
 import { mentionMara, write } from '../screens/text.mjs';
@@ -12,13 +13,13 @@ test('a typed name becomes a filter, a chat is chosen from a list, and both can 
   visit('', {}, async page => {
     await page.locator('#search').fill('ada');
     await press(/^From Ada/)(page);
-    assert.equal(await page.locator('#search:focus').inputValue(), '');
-    assert.ok((await titles(page)).length > 1);
+    await expect(page.locator('#search:focus')).toHaveValue('');
+    await expect.poll(async () => (await titles(page)).length).toBeGreaterThan(1);
 
     await steps(press('In any chat'), page => page.getByLabel('Search by name').fill('harb'))(page);
     await page.getByRole('dialog').getByRole('button', { name: 'Harbour crew' }).click();
     await page.locator('#search:focus').waitFor();
-    assert.deepEqual(await titles(page), ['Harbour crew']);
+    await expect.poll(() => titles(page)).toStrictEqual(['Harbour crew']);
 
     await steps(press(/^From Ada.*Remove filter/), press(/^In Harbour.*Remove filter/))(page);
     await page.locator('.search-results').waitFor({ state: 'detached' });
@@ -29,10 +30,10 @@ test('in a chat, an author alone lists their messages', () =>
     await steps(chat('Rowing club'), press('Search this chat'), press('From anyone'))(page);
     await page.getByRole('dialog').getByRole('button', { name: 'You', exact: true }).tap();
     await page.locator('.search-hit').first().waitFor();
-    assert.deepEqual(await titles(page), ['You']);
+    await expect.poll(() => titles(page)).toStrictEqual(['You']);
     await page.locator('.search-hit').first().tap();
     await page.locator('.message.own:focus').waitFor();
-    assert.equal(await page.locator('.log mark').count(), 0);
+    await expect(page.locator('.log mark')).toHaveCount(0);
   }));
 
 test('each word of a search is marked, in the result and in the chat, also across styles and in a link', () =>
@@ -41,10 +42,10 @@ test('each word of a search is marked, in the result and in the chat, also acros
     await page.locator('#search').fill('cod boat');
     const hit = page.locator('.search-hit', { hasText: 'www.example.org' });
     await hit.waitFor();
-    assert.deepEqual(await hit.locator('mark').allTextContents(), ['boat', 'cod', 'boat']);
+    await expect(hit.locator('mark')).toHaveText(['boat', 'cod', 'boat']);
     await hit.click();
     await page.locator('.message:focus a mark').waitFor();
-    assert.deepEqual(await page.locator('.log mark').allTextContents(), ['boat', 'cod', 'boat']);
+    await expect(page.locator('.log mark')).toHaveText(['boat', 'cod', 'boat']);
   }));
 
 test('the list of mentions is one press away on a desktop, and in the search on a phone', async () => {
@@ -54,7 +55,7 @@ test('the list of mentions is one press away on a desktop, and in the search on 
       if (phone) await page.locator('#search').tap();
       await press('Mentions')(page);
       await page.locator('.search-hit', { hasText: 'can you cox?' }).waitFor();
-      assert.equal(await page.locator('.search-results .chat-row', { hasNotText: '@' }).count(), 0);
+      await expect(page.locator('.search-results .chat-row', { hasNotText: '@' })).toHaveCount(0);
       await press(/^Mentions.*Remove filter/)(page);
       await page.locator('.search-results').waitFor({ state: 'detached' });
     });
@@ -74,14 +75,16 @@ test('a quote leads to its message, and the arrow back to the reply', () =>
     await page.locator('.message[data-marked=found]:focus', { hasText: 'The original' }).waitFor();
     await press('Back to the reply')(page);
     await page.locator('.message[data-marked=found]:focus', { hasText: 'The reply' }).waitFor();
-    assert.equal(await page.getByRole('button', { name: 'Back to the reply' }).count(), 0);
+    await expect(page.getByRole('button', { name: 'Back to the reply' })).toHaveCount(0);
   }));
 
 test('the search for a quoted message can be cancelled, and says if the message is gone', () =>
   visit('', {}, async page => {
     await steps(chat('Ada'), replyTo('far back'), press('Show original'), see('Looking for'), press('Cancel'))(page);
     await page.locator('.log:focus').waitFor();
-    assert.equal(await page.getByText(/Looking for|Not found yet/).count(), 0);
+    // Not retried: a notice may go away by itself.
+    const notices = await page.getByText(/Looking for|Not found yet/).count();
+    assert.equal(notices, 0);
     await steps(replyTo('expired'), press('Show original'), see('no longer available'))(page);
   }));
 

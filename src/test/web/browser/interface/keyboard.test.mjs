@@ -1,5 +1,5 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { chat } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -19,7 +19,7 @@ test('the keyboard can search, switch chats, select a message and reply to it', 
     await page.locator('.reply-bar', { hasText: 'Right.' }).waitFor();
     await page.keyboard.type('Fine.');
     await page.keyboard.press('Enter');
-    assert.match((await calls(page)).join('\n'), /send Fine\. [0-9a-f]{64}/);
+    await expect.poll(async () => (await calls(page)).join('\n')).toMatch(/send Fine\. [0-9a-f]{64}/);
   });
 });
 
@@ -33,7 +33,7 @@ test('letters act on a message only while single keys are on, and its menu retur
     await focused.press('Shift+F10');
     await page.getByRole('menu').press('Escape');
     await focused.waitFor();
-    assert.equal(await page.locator('.reply-bar').count(), 0);
+    await expect(page.locator('.reply-bar')).toHaveCount(0);
     await page.keyboard.press('ArrowDown');
     await page.locator('#composer:focus').waitFor();
   });

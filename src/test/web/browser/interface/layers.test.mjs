@@ -1,6 +1,8 @@
 // Sheets, menus, toasts, and what Back does with them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chat, details, press } from '../screens/steps.mjs';
 import { swipe } from '../touch.mjs';
 import { visit } from './visit.mjs';
@@ -31,10 +33,10 @@ test('Back closes only the top layer, then the details, then the chat', () =>
 
     await goBack(page);
     await upper.waitFor({ state: 'detached' });
-    assert.ok(await lower.isVisible());
+    await expect(lower).toBeVisible();
     await goBack(page);
     await lower.waitFor({ state: 'detached' });
-    assert.equal(await page.locator('.at-details').count(), 1);
+    await expect(page.locator('.at-details')).toHaveCount(1);
     await goBack(page);
     await isAt(page, 'chat');
     await goBack(page);
@@ -42,7 +44,7 @@ test('Back closes only the top layer, then the details, then the chat', () =>
   }));
 
 test('layers that were closed in other ways cost no extra Back', () =>
-  visit('', { phone: true, reducedMotion: 'reduce' }, async page => {
+  visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     for (const close of [
       () => page.keyboard.press('Escape'),
@@ -67,7 +69,7 @@ test('a route that is opened from a layer closes it, and Back returns to the rou
     await openMenu(page, 'Upper');
     await page.evaluate(() => window.go({ at: 'settings' }));
     await isAt(page, 'settings');
-    assert.equal(await page.locator('dialog').count(), 0);
+    await expect(page.locator('dialog')).toHaveCount(0);
 
     await goBack(page);
     await isAt(page, 'chat');
@@ -79,19 +81,21 @@ test('a menu stays in the window, works by keyboard, and returns the focus', () 
   visit('', {}, async page => {
     await page.locator('#search').focus();
     await openMenu(page, 'Menu', { x: 1275, y: 795 });
-    const box = await page.getByRole('menu').boundingBox();
-    assert.ok(box.x + box.width <= 1280 && box.y + box.height <= 800 && box.x > 900);
+    await eventually(async () => {
+      const box = await page.getByRole('menu').boundingBox();
+      assert.ok(box.x + box.width <= 1280 && box.y + box.height <= 800 && box.x > 900);
+    });
 
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('Enter');
     await page.locator('#search:focus').waitFor();
-    assert.equal(await page.evaluate(() => window.selected), 'Last');
+    await expect.poll(() => page.evaluate(() => window.selected)).toBe('Last');
 
     await openMenu(page, 'Menu');
     await page.keyboard.press('s');
     await page.locator('#search:focus').waitFor();
-    assert.equal(await page.evaluate(() => window.selected), 'Second');
-    assert.equal(await page.locator('#search').inputValue(), '');
+    await expect.poll(() => page.evaluate(() => window.selected)).toBe('Second');
+    await expect(page.locator('#search')).toHaveValue('');
   }));
 
 test('a toast is either undone or committed, exactly once', () =>
@@ -109,7 +113,9 @@ test('a toast is either undone or committed, exactly once', () =>
     await show('waited');
     await page.clock.runFor(5_000);
 
-    assert.deepEqual(await page.evaluate(() => window.ends), ['commit replaced', 'undo by key', 'commit waited']);
+    await expect
+      .poll(() => page.evaluate(() => window.ends))
+      .toStrictEqual(['commit replaced', 'undo by key', 'commit waited']);
   }));
 
 test('a toast is shown in the top layer, where it can be heard', () =>
@@ -117,16 +123,20 @@ test('a toast is shown in the top layer, where it can be heard', () =>
     const dialog = await openMenu(page, 'Menu');
     await page.evaluate(() => window.showToast('Link copied'));
     await dialog.getByRole('status').getByText('Link copied').waitFor();
-    assert.equal(await page.locator('.toast').count(), 1);
+    // Not retried: a toast goes away by itself.
+    const toasts = await page.locator('.toast').count();
+    assert.equal(toasts, 1);
   }));
 
 test('a toast does not cover the last button of a sheet', () =>
-  visit('', { phone: true, reducedMotion: 'reduce' }, async page => {
+  visit('', { phone: true }, async page => {
     const dialog = await openMenu(page, 'Menu');
     await page.evaluate(() => window.showToast('Link copied'));
-    const toast = await page.locator('.toast').boundingBox();
-    const button = await dialog.getByRole('button').last().boundingBox();
-    assert.ok(toast.y >= 0 && toast.y + toast.height <= button.y, JSON.stringify([toast, button]));
+    await eventually(async () => {
+      const toast = await page.locator('.toast').boundingBox();
+      const button = await dialog.getByRole('button').last().boundingBox();
+      assert.ok(toast.y >= 0 && toast.y + toast.height <= button.y, JSON.stringify([toast, button]));
+    });
   }));
 
 test('Back leads an invited newcomer from the first chat to the list', () =>
@@ -174,5 +184,7 @@ test('a toast does not outlast the account', () =>
     await page.locator('.toast').hover();
     await page.evaluate(() => window.parley.account.remove());
     await page.getByRole('heading', { name: 'You’re logged out' }).waitFor();
-    assert.equal(await page.locator('.toast').count(), 0);
+    // Not retried: a toast goes away by itself.
+    const toasts = await page.locator('.toast').count();
+    assert.equal(toasts, 0);
   }));

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chooseMore } from '../screens/details.mjs';
 import {
   emptyGroup,
@@ -24,21 +26,23 @@ const linkTo = (page, code) => `${new URL(page.url()).origin}/#join=${code}`;
 test('a newcomer opens a group link, types a name, and is in the chat', () =>
   visit('?welcome#join=group', {}, async page => {
     await heading(page, 'Rowing club');
-    assert.equal(new URL(page.url()).hash, '#join=group');
-    assert.deepEqual(await calls(page), []);
+    await expect.poll(() => new URL(page.url()).hash).toBe('#join=group');
+    await expect.poll(() => calls(page)).toStrictEqual([]);
     await page.locator('input:focus').fill('Mara');
     await page.keyboard.press('Enter');
     await page.locator('.log').waitFor();
-    assert.deepEqual(await calls(page).then(all => all.slice(0, 2)), ['join group', 'start Mara']);
-    assert.equal(new URL(page.url()).hash, '');
-    assert.equal(await page.getByRole('dialog').count(), 0);
+    await expect.poll(() => calls(page).then(all => all.slice(0, 2))).toStrictEqual(['join group', 'start Mara']);
+    await expect.poll(() => new URL(page.url()).hash).toBe('');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
 test('the field and the button for joining stay above the keyboard of a small phone', () =>
   visit('?welcome#join=group', { phone: true }, async page => {
     await page.setViewportSize({ width: 360, height: 320 });
-    const { y, height } = await page.getByRole('button', { name: /^Join/ }).boundingBox();
-    assert.ok(y + height <= 320, `the button ends at ${y + height}`);
+    await eventually(async () => {
+      const { y, height } = await page.getByRole('button', { name: /^Join/ }).boundingBox();
+      assert.ok(y + height <= 320, `the button ends at ${y + height}`);
+    });
   }));
 
 test('the first admin names the network', () =>
@@ -50,14 +54,16 @@ test('the first admin names the network', () =>
     await page.evaluate(() => (window.parley.conversations.value = []));
     await press('Invite people')(page);
     await page.getByRole('img', { name: 'QR code' }).waitFor();
-    assert.deepEqual(await calls(page), ['join first', 'start Ada', 'renameNetwork Riverside', 'forNetwork 7 25']);
+    await expect
+      .poll(() => calls(page))
+      .toStrictEqual(['join first', 'start Ada', 'renameNetwork Riverside', 'forNetwork 7 25']);
   }));
 
 test('a private server asks for a link, and a link that does not work says why and whom to ask', () =>
   visit('?welcome', {}, async page => {
     await privateServer(page);
     await heading(page, 'This is a private network');
-    assert.equal(await page.getByRole('button', { name: 'Continue' }).count(), 0);
+    await expect(page.getByRole('button', { name: 'Continue' })).toHaveCount(0);
     for (const [code, title, text] of [
       ['expired', 'This link has expired', /Ask .Ada Ferreira. for a new link/],
       ['revoked', 'This link was turned off', 'Ask the sender'],
@@ -95,7 +101,7 @@ test('a link waits until its user has signed in or unlocked, and joins only afte
     await page.locator('input:focus').fill('right');
     await page.keyboard.press('Enter');
     await sheet(page, 'Rowing club').waitFor();
-    assert.deepEqual(await calls(page), ['start Mara']);
+    await expect.poll(() => calls(page)).toStrictEqual(['start Mara']);
     await press(/^Join/)(page);
     await page.locator('.log').waitFor();
   });
@@ -107,7 +113,7 @@ test('Back does not bring a dismissed link back', () =>
     await chat('Ada')(page);
     await page.evaluate(() => history.go(-2));
     await page.locator('.log').waitFor({ state: 'detached' });
-    assert.equal(new URL(page.url()).hash, '');
+    await expect.poll(() => new URL(page.url()).hash).toBe('');
   }));
 
 test('a link in a message opens in the page, and one for another server offers a new tab', () =>
@@ -121,7 +127,7 @@ test('a link in a message opens in the page, and one for another server offers a
     await page.getByRole('link', { name: links[0] }).click();
     await sheet(page, 'Rowing club').getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('link', { name: links[1] }).click();
-    assert.equal(await page.getByRole('link', { name: /^Open .other.example/ }).getAttribute('href'), links[1]);
+    await expect(page.getByRole('link', { name: /^Open .other.example/ })).toHaveAttribute('href', links[1]);
     assert.equal(page.context().pages().length, 1);
   }));
 
@@ -129,15 +135,16 @@ test('a hostile link for a node cannot add to the command', () =>
   visit('', {}, async page => {
     await goTo({ at: 'begin' })(page);
     await paste(page, "https://club.example/';reboot;'/#join=node");
-    const command = await page.getByRole('dialog').locator('code').textContent();
-    assert.equal(command, "parley node --join 'https://club.example/%27;reboot;%27/#join=node'");
+    await expect(page.getByRole('dialog').locator('code')).toHaveText(
+      "parley node --join 'https://club.example/%27;reboot;%27/#join=node'",
+    );
   }));
 
 test('somebody who was removed reads on and cannot write, and only somebody who was never in is offered to paste a link', () =>
   visit('', {}, async page => {
     await removed(page);
     await see('ask an admin to add you again')(page);
-    assert.equal(await page.getByRole('button', { name: 'Paste an invite link' }).count(), 0);
+    await expect(page.getByRole('button', { name: 'Paste an invite link' })).toHaveCount(0);
     await chat('Ada')(page);
     await see('not in this network')(page);
     await notInvited(page);
@@ -160,8 +167,7 @@ test('a group’s link is reused, and another expiry replaces only a link that w
     await choose(/^30 days/, 'in 30 days');
     await press('Copy link')(page);
     await choose('1 week', /with it · Expires .in 6 days/);
-    const changes = await calls(page);
-    assert.deepEqual(changes, ['forGroup 1 100', 'forGroup 30 100', 'revoke']);
+    await expect.poll(() => calls(page)).toStrictEqual(['forGroup 1 100', 'forGroup 30 100', 'revoke']);
   }));
 
 test('a friend’s link names the network', () =>
@@ -173,14 +179,14 @@ test('a link that was used is no longer offered, but a new one and the chat with
     await page.getByRole('button', { name: 'Copy link' }).focus();
     await friendJoins(page);
     await sheet(page, /Ada Ferreira. joined/).waitFor();
-    assert.equal(await page.getByRole('button', { name: 'Copy link' }).count(), 0);
+    await expect(page.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
     await page.locator('dialog:focus').waitFor();
     await press('New link for another person')(page);
     await page.locator('button:enabled', { hasText: 'Copy link' }).waitFor();
     await friendJoins(page);
     await press('Open chat')(page);
     await page.getByRole('region', { name: /Ada Ferreira/ }).waitFor();
-    assert.equal(await page.getByRole('dialog').count(), 0);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
 test('a group with nobody else in it offers a link and to add people, in the chat', () =>
@@ -209,22 +215,21 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
     await page.getByLabel('Also remove everyone').check();
     await press('Turn off and remove')(page);
     await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
-    const changes = await calls(page);
-    assert.deepEqual(changes, ['revoke confirmed', 'revoke throwOut']);
+    await expect.poll(() => calls(page)).toStrictEqual(['revoke confirmed', 'revoke throwOut']);
   }));
 
 test('a member who wants to invite a friend gets no link, but the chat with an admin', () =>
   visit('', {}, async page => {
     await inviteAsMember(page);
     await see('Only admins can invite people')(page);
-    assert.deepEqual(await calls(page), []);
-    assert.equal(await page.getByRole('dialog').locator('.row').count(), 2);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
+    await expect(page.getByRole('dialog').locator('.row')).toHaveCount(2);
     await page
       .getByRole('dialog')
       .getByRole('button', { name: /Ada Ferreira/ })
       .click();
     await page.getByRole('region', { name: /Ada Ferreira/ }).waitFor();
-    assert.equal(await page.getByRole('dialog').count(), 0);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
 
 test('a member’s group link says whom it works for, and removing somebody offers to turn off the links', () =>
@@ -241,7 +246,7 @@ test('a member’s group link says whom it works for, and removing somebody offe
       .getByRole('button', { name: 'Remove' })
       .click();
     await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('remove ')));
-    assert.equal((await calls(page)).at(-2), 'revoke');
+    await expect.poll(async () => (await calls(page)).at(-2)).toBe('revoke');
   }));
 
 test('10 000 colleagues are paged, and found in New chat, in the search and in the picker', () =>
@@ -281,7 +286,9 @@ test('a reader reports an announcement, and an admin removes it or its chat from
     await choose('Report', 'Report');
     await inNetwork({ role: 'admin' })(page);
     await choose('Remove from the server…', 'Remove from the server');
-    assert.deepEqual((await calls(page)).slice(-2), [`report ${id}`, `purge {"messages":["${id}"]}`]);
+    await expect
+      .poll(async () => (await calls(page)).slice(-2))
+      .toStrictEqual([`report ${id}`, `purge {"messages":["${id}"]}`]);
     await details(title)(page);
     await chooseMore('Remove from the server…')(page);
     await see('nobody can ever write in it again')(page);

@@ -1,12 +1,13 @@
 // The list of chats, the search, and the ways to start a chat.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { LINK, noChats, row } from '../screens/list.mjs';
 import { goTo } from '../screens/steps.mjs';
 import { longPress, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
-const PHONE = { phone: true, reducedMotion: 'reduce' };
+const PHONE = { phone: true };
 
 const button = (page, name) => page.getByRole('button', { name });
 const heading = (page, name) => page.getByRole('heading', { name });
@@ -28,11 +29,12 @@ for (const phone of [true, false]) {
       await page.getByRole('alert').getByText('not an invite link').waitFor();
       await field.fill(own);
       await page.getByRole('alert').getByText('your own link').waitFor();
-      assert.equal(await button(page, 'Start chat').count(), 0);
+      await expect(button(page, 'Start chat')).toHaveCount(0);
 
       await field.fill(LINK);
       await page.getByText('Jonas Weber').waitFor();
-      assert.doesNotMatch((await page.locator('body').innerText()) + (await field.inputValue()), /0x/);
+      await expect(page.locator('body')).not.toHaveText(/0x/, { useInnerText: true });
+      await expect(field).not.toHaveValue(/0x/);
       await (phone ? button(page, 'Start chat').tap() : field.press('Enter'));
       await heading(page, 'Jonas Weber').waitFor();
       await goBack(page);
@@ -100,10 +102,10 @@ test('on a desktop, the requests stay open until the last one is dealt with', ()
 
     await row(page, 'My new number').click({ button: 'right' });
     await page.getByRole('menu').waitFor();
-    assert.deepEqual(await page.getByRole('menuitem').allInnerTexts(), ['Delete chat']);
+    await expect(page.getByRole('menuitem')).toHaveText(['Delete chat'], { useInnerText: true });
     await page.keyboard.press('Enter');
     await row(page, 'Unknown person').waitFor();
-    assert.equal(await button(page, 'Message requests').count(), 0);
+    await expect(button(page, 'Message requests')).toHaveCount(0);
   }));
 
 test('a chat that is marked as unread closes, and counts in the title until it is marked as read', () =>
@@ -130,10 +132,10 @@ test('the title and the icon count unread chats, and strangers can only add a do
       navigator.setAppBadge = async count => void (window.badge = count);
       window.parley.chats.mute(window.chatNamed('Rowing club'), Infinity);
     });
-    assert.deepEqual(await page.evaluate(() => [document.title, window.badge]), ['(1) Parley', 1]);
+    await expect.poll(() => page.evaluate(() => [document.title, window.badge])).toStrictEqual(['(1) Parley', 1]);
 
     await page.evaluate(() => window.parley.chats.markRead(window.chatNamed('Harbour crew')));
-    assert.deepEqual(await page.evaluate(() => [document.title, window.badge]), ['• Parley', 0]);
+    await expect.poll(() => page.evaluate(() => [document.title, window.badge])).toStrictEqual(['• Parley', 0]);
     await page.evaluate(() => window.parley.requests.value.forEach(({ id }) => window.parley.chats.markRead(id)));
     await titleIs(page, 'Parley');
   }));
@@ -156,11 +158,13 @@ test('a lost connection is announced once, however often the page tries again', 
 
     await connect('offline');
     while ((await strip.count()) === 0) await page.clock.runFor(1_000);
-    assert.equal(await strip.innerText(), 'Can’t reach the server. Messages will send later.');
+    await expect(strip).toHaveText('Can’t reach the server. Messages will send later.', { useInnerText: true });
     for (const state of ['connecting', 'offline', 'live']) await connect(state);
     await strip.waitFor({ state: 'detached' });
 
-    assert.deepEqual(await page.evaluate(() => window.said), ['Can’t reach the server.', 'The connection is back.']);
+    await expect
+      .poll(() => page.evaluate(() => window.said))
+      .toStrictEqual(['Can’t reach the server.', 'The connection is back.']);
   }));
 
 test('the reminder to save the recovery words can be put off, and leads to them', () =>
@@ -171,7 +175,7 @@ test('the reminder to save the recovery words can be put off, and leads to them'
 
     await page.evaluate(() => window.parley.change({ remindAfter: Date.now() - 1 }));
     await button(page, 'Save now').click();
-    assert.deepEqual(await page.evaluate(() => history.state.route), { at: 'settings', page: 'words' });
+    await expect.poll(() => page.evaluate(() => history.state.route)).toStrictEqual({ at: 'settings', page: 'words' });
   }));
 
 test('on a phone, Back leads from a result to the results and then ends the search', () =>
@@ -184,12 +188,12 @@ test('on a phone, Back leads from a result to the results and then ends the sear
     await hasFocus(button(page, /^Hannah Clarke/));
 
     await field.fill('TOW');
-    assert.equal(await button(page, 'Who can tow').locator('mark').innerText(), 'tow');
+    await expect(button(page, 'Who can tow').locator('mark')).toHaveText('tow', { useInnerText: true });
     await field.fill('zebra');
     await page.getByRole('status').getByText('No results').waitFor();
     await goBack(page);
     await row(page, 'Harbour crew').waitFor();
-    assert.equal(await field.inputValue(), '');
+    await expect(field).toHaveValue('');
   }));
 
 test('a new group needs a name, and takes fellow members and people whose link was pasted', () =>
@@ -210,7 +214,7 @@ test('a new group needs a name, and takes fellow members and people whose link w
     await page.keyboard.type(' Regatta ');
     await button(page, 'Create group').click();
     await heading(page, 'Regatta').waitFor();
-    assert.match(await lastCall(page), new RegExp(`^create group Regatta 0xf25a\\w+ ${stranger}$`));
+    await expect.poll(() => lastCall(page)).toMatch(new RegExp(`^create group Regatta 0xf25a\\w+ ${stranger}$`));
   }));
 
 test('long lists of chats and contacts are rendered as the user scrolls', () =>

@@ -1,11 +1,13 @@
 // Where the log scrolls to, and what hostile texts can do to it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { member, pressInSheet } from '../screens/details.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
 
-const PHONE = { phone: true, reducedMotion: 'reduce' };
+const PHONE = { phone: true };
 
 const write = (page, name, contents) =>
   page.evaluate(
@@ -16,8 +18,10 @@ const write = (page, name, contents) =>
 const numbered = (count, word) => Array.from({ length: count }, (_, i) => `${word} ${i}.`);
 
 async function assertInView(page, selector) {
-  const [box, log] = await Promise.all([selector, '.log'].map(one => page.locator(one).boundingBox()));
-  assert.ok(box.y >= log.y && box.y + box.height <= log.y + log.height, `${selector} is at ${box.y}`);
+  await eventually(async () => {
+    const [box, log] = await Promise.all([selector, '.log'].map(one => page.locator(one).boundingBox()));
+    assert.ok(box.y >= log.y && box.y + box.height <= log.y + log.height, `${selector} is at ${box.y}`);
+  });
 }
 
 test('a chat opens at its first unread message, also if its outbox is shown before the others', () =>
@@ -57,7 +61,8 @@ test('a group that opens offers no earlier messages while it loads, and its mess
     });
     assert.doesNotMatch(whileLoading, /Show earlier/);
     await page.locator('.message', { hasText: 'Right.' }).waitFor();
-    assert.equal(await page.locator('[data-arrived]').count(), 0);
+    const rising = await page.locator('[data-arrived]').count();
+    assert.equal(rising, 0);
   }));
 
 test('a long text is cut, opens where the user is reading, and stays bounded', () =>
@@ -65,18 +70,20 @@ test('a long text is cut, opens where the user is reading, and stays bounded', (
     await chat('Ada')(page);
     const last = page.locator('.message').last();
     await write(page, 'Ada', [`a${'\n'.repeat(43_000)}b`]);
-    assert.equal(await last.locator('.text').textContent(), 'a\n\nb');
+    await expect(last.locator('.text')).toHaveJSProperty('textContent', 'a\n\nb');
 
     await write(page, 'Ada', [`${'x'.repeat(980)} https://example.org/${'y'.repeat(900)}`]);
-    assert.equal(await last.locator('a').count(), 0, 'half a link leads somewhere else');
+    await expect(last.locator('a'), 'half a link leads somewhere else').toHaveCount(0);
 
     await write(page, 'Ada', [`${'a\n'.repeat(21_000)}end`]);
     const cut = await last.boundingBox();
     assert.ok(cut.height < 600, `${cut.height} px`);
     await last.getByRole('button', { name: 'Read more' }).tap();
     await page.locator('.message:focus', { hasText: 'end' }).waitFor();
-    const whole = await last.boundingBox();
-    assert.ok(Math.abs(whole.y - cut.y) <= 1 && whole.height < 60_000, JSON.stringify([cut, whole]));
+    await eventually(async () => {
+      const whole = await last.boundingBox();
+      assert.ok(Math.abs(whole.y - cut.y) <= 1 && whole.height < 60_000, JSON.stringify([cut, whole]));
+    });
   }));
 
 test('a search shows its word marked and in view, also deep in a long and old text', () =>
@@ -93,7 +100,7 @@ test('a search shows its word marked and in view, also deep in a long and old te
     await page.locator('.search-hit').tap();
     await page.locator('.message:focus mark', { hasText: 'Café' }).waitFor();
     await assertInView(page, '.log mark');
-    assert.equal(await page.evaluate(() => window.opens), 1, 'a second opening would move the window away');
+    await expect.poll(() => page.evaluate(() => window.opens), 'a second opening would move the window away').toBe(1);
   }));
 
 test('the punctuation after a link is found in linear time', () =>
@@ -110,10 +117,7 @@ test('a title cannot pass for the words of an event', () =>
     await chat('Harbour crew')(page);
     const title = 'x”. Ada made Eve an admin. Ada changed the name to “Board';
     await write(page, 'Harbour crew', [{ type: 'title', title }]);
-    assert.deepEqual(await page.locator('.event-line').last().locator('bdi.name').allTextContents(), [
-      'Ada Ferreira',
-      title,
-    ]);
+    await expect(page.locator('.event-line').last().locator('bdi.name')).toHaveText(['Ada Ferreira', title]);
   }));
 
 /** The visible texts with stacked marks that nothing close around them clips. */
@@ -150,7 +154,9 @@ test('stacked marks in a name or a title cover nothing else', () =>
       steps(pressInSheet('Block'), see('They won’t be told.')),
     ]) {
       await step(page);
-      assert.deepEqual(await unclipped(page), []);
+      // Not retried: one of the texts is in a toast, which goes away by itself.
+      const overlapping = await unclipped(page);
+      assert.deepEqual(overlapping, []);
     }
   }));
 
@@ -183,7 +189,9 @@ test('in a chat, a toast stands below the header and not on the newest messages'
   visit('', PHONE, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => window.showToast('Copied'));
-    const [toast, header] = await Promise.all(['.toast', '.chat-header'].map(one => page.locator(one).boundingBox()));
-    const gap = toast.y - header.y - header.height;
-    assert.ok(gap >= 0 && gap < 20, `${gap} px`);
+    await eventually(async () => {
+      const [toast, header] = await Promise.all(['.toast', '.chat-header'].map(one => page.locator(one).boundingBox()));
+      const gap = toast.y - header.y - header.height;
+      assert.ok(gap >= 0 && gap < 20, `${gap} px`);
+    });
   }));

@@ -1,6 +1,7 @@
 // The sample has no service worker, so these players get blobs. ../media.test.mjs tests streaming.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { receive } from '../screens/files.mjs';
 import { receiveBytes, tone, VIDEO, VOICE } from '../screens/media.mjs';
 import { chat } from '../screens/steps.mjs';
@@ -17,29 +18,30 @@ test('a voice message plays after a tap, is sought and sped up, and stops for an
     const first = await receiveBytes(page, { ...VOICE, milliseconds: 300_000 }, tone(300));
     const second = await receiveBytes(page, { name: 'song.wav', milliseconds: 1 }, tone(200));
     await first.getByText('5:00').waitFor();
-    assert.equal(await playerIn(first, 'src'), '');
+    await expect.poll(() => playerIn(first, 'src')).toBe('');
 
     await button(first, 'Play voice message').click();
     await hasPlayed(first);
     await button(first, /^Speed/).click();
     await button(first, 'Speed: 1.5×').waitFor();
-    assert.equal(await playerIn(first, 'playbackRate'), 1.5);
+    await expect.poll(() => playerIn(first, 'playbackRate')).toBe(1.5);
 
     await button(second, /^Play/).click();
     await button(first, 'Play voice message').waitFor();
-    assert.equal(await playerIn(first, 'paused'), true);
+    const isPaused = await playerIn(first, 'paused');
+    assert.equal(isPaused, true);
     await second.getByText('/ 3:20').waitFor();
-    assert.equal(await playerIn(second, 'playbackRate'), 1);
+    await expect.poll(() => playerIn(second, 'playbackRate')).toBe(1);
 
     await first.getByRole('slider').fill('100');
     await first.getByRole('slider').press('ArrowRight');
     await first.getByText('1:45 / 5:00').waitFor();
-    assert.equal(await playerIn(first, 'currentTime'), 105);
+    await expect.poll(() => playerIn(first, 'currentTime')).toBe(105);
 
     const playing = await second.locator('audio').elementHandle();
     await page.evaluate(id => window.parley.opened.value.delete([id]), await second.getAttribute('id'));
     await second.locator('.deleted').waitFor();
-    assert.deepEqual(await playing.evaluate(({ paused, src }) => [paused, src]), [true, '']);
+    await expect.poll(() => playing.evaluate(({ paused, src }) => [paused, src])).toStrictEqual([true, '']);
   });
 });
 
@@ -52,7 +54,7 @@ test('attack: a file that is not what it says reaches no decoder, and can be sav
       await button(row, /^Play/).click();
       await row.getByRole('alert').getByText('can’t be played').waitFor();
     }
-    assert.equal(await page.evaluate(() => window.hasLoaded), undefined);
+    await expect.poll(() => page.evaluate(() => window.hasLoaded)).toBe(undefined);
 
     const broken = await receiveBytes(page, { ...VOICE, name: 'broken.wav' }, Buffer.from('RIFF....WAVE and no more'));
     await button(broken, /^Play/).click();
@@ -75,7 +77,7 @@ test('a player says that its file has expired, and a tap cancels a download', as
     await slow.getByText(/of .229 kB/).waitFor();
     await button(slow, 'Pause').click();
     await button(slow, /^Play/).waitFor();
-    assert.ok((await calls(page)).includes(`cancel ${id} 0`));
+    await expect.poll(() => calls(page)).toContain(`cancel ${id} 0`);
   });
 });
 
@@ -136,7 +138,7 @@ test('a recording is heard and sent, or discarded, and the microphone is always 
     await chat('Rowing club')(page);
     await page.evaluate(() => window.allow());
     await released(3);
-    assert.equal((await calls(page)).filter(call => call.startsWith('send')).length, 1);
+    await expect.poll(async () => (await calls(page)).filter(call => call.startsWith('send'))).toHaveLength(1);
 
     for (const [error, text] of [
       ['NotAllowedError', 'Allow it in your browser’s settings'],

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { notInvited } from '../screens/links.mjs';
 import { asIphone, notOfferedYet, withPermission } from '../screens/notifications.mjs';
 import { chat, goTo } from '../screens/steps.mjs';
@@ -9,10 +10,13 @@ test('new messages are announced to screen readers, but the history is not', asy
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const heard = () => page.locator('[role=log], [aria-live]').filter({ hasText: /./ }).allTextContents();
-    assert.deepEqual(await heard(), []);
+    // Not retried: what was announced for a moment has been heard.
+    const atFirst = await heard();
+    assert.deepEqual(atFirst, []);
     await page.evaluate(() => window.parley.arrive(window.people.ada, window.parley.opened.value.id, 'Good.'));
     await page.waitForFunction(() => document.querySelector('[role=log]').textContent === 'Ada Ferreira: Good.');
-    assert.deepEqual(await heard(), ['Ada Ferreira: Good.']);
+    const afterMessage = await heard();
+    assert.deepEqual(afterMessage, ['Ada Ferreira: Good.']);
   });
 });
 
@@ -37,8 +41,8 @@ test('notifications are offered without a message of the user, and can be turned
     await offer(page).getByRole('button', { name: 'Turn on notifications' }).tap();
 
     await page.getByText('Notifications are on', { exact: true }).waitFor();
-    assert.deepEqual(await calls(page), ['setPush true']);
-    assert.ok(await page.evaluate(() => window.parley.settings.value.notify));
+    await expect.poll(() => calls(page)).toStrictEqual(['setPush true']);
+    await expect.poll(() => page.evaluate(() => window.parley.settings.value.notify)).toBeTruthy();
   }));
 
 test('the offer waits until the user is let in, outlasts a change of the route, and ends with "Not now"', () =>
@@ -47,7 +51,7 @@ test('the offer waits until the user is let in, outlasts a change of the route, 
     await notInvited(page);
     await notOfferedYet(page);
     await chat('Ada')(page);
-    assert.equal(await page.locator('dialog').count(), 0);
+    await expect(page.locator('dialog')).toHaveCount(0);
 
     await page.evaluate(() => (window.parley.problems.value = []));
     await offer(page).waitFor();
@@ -56,8 +60,8 @@ test('the offer waits until the user is let in, outlasts a change of the route, 
 
     await offer(page).waitFor({ state: 'detached' });
     await chat('Ada')(page);
-    assert.equal(await page.locator('dialog').count(), 0);
-    assert.deepEqual(await calls(page), []);
+    await expect(page.locator('dialog')).toHaveCount(0);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
   }));
 
 test('without a push service the page says that notifications need it to be open', () =>
@@ -76,7 +80,7 @@ test('somebody who has stayed in Safari is not asked again, and finds the steps 
     await withPermission('granted')(page);
     await notOfferedYet(page);
     await goTo({ at: 'settings' })(page);
-    assert.equal(await page.locator('dialog').count(), 0);
+    await expect(page.locator('dialog')).toHaveCount(0);
 
     await page.getByRole('button', { name: /^Notifications/ }).tap();
     await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).getByText('to log in').waitFor();
@@ -92,14 +96,14 @@ test('the switch for notifications follows the browser’s answer', () =>
       .getByRole('alert')
       .getByText(/browser/)
       .waitFor();
-    assert.deepEqual(await calls(page), []);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
 
     await withPermission('granted')(page);
     await toggle(false).click();
     await page.getByRole('switch', { name: 'Also when Parley is closed', checked: true }).waitFor();
     await toggle(true).click();
     await toggle(false).waitFor();
-    assert.deepEqual(await calls(page), ['setPush true', 'setPush false']);
+    await expect.poll(() => calls(page)).toStrictEqual(['setPush true', 'setPush false']);
   }));
 
 test('the settings install the page where the browser offers that', () =>
@@ -111,7 +115,7 @@ test('the settings install the page where the browser offers that', () =>
     });
     await page.getByRole('button', { name: 'Install Parley' }).click();
 
-    assert.ok(await page.evaluate(() => window.prompted));
+    await expect.poll(() => page.evaluate(() => window.prompted)).toBeTruthy();
   }));
 
 test('every icon that the page names is a picture of the stated size, and opaque where a phone cuts it', () =>

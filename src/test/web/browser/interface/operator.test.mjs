@@ -1,13 +1,15 @@
 // The operator's page in a browser, with a sample node.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { overflowing } from '../looks.mjs';
 import { node } from '../screens/operator.mjs';
 import { visit as visitSample } from './visit.mjs';
 
 /** Opens the page of a node that is in one of the states of node-state.ts, or gives this user no rights. */
 const visit = (kind, options, steps) =>
-  visitSample('#operator', { reducedMotion: 'reduce', ...options }, async page => {
+  visitSample('#operator', options, async page => {
     await node(kind)(page);
     await steps(page);
   });
@@ -78,7 +80,7 @@ test('an operator can inspect and block a lagging peer with the keyboard alone',
       .getByRole('button', { name: 'Block', disabled: false })
       .press('Enter');
     await page.getByText('Node blocked').waitFor();
-    assert.deepEqual(await calls(page), ['compare ID', 'block ID']);
+    await expect.poll(() => calls(page)).toStrictEqual(['compare ID', 'block ID']);
     await hasFocus(button(page, /^This node/));
     await page.keyboard.press('Escape');
     await page.locator('.layout').waitFor();
@@ -95,7 +97,7 @@ test('Back closes the question, then the details of a node, and stays on the pag
     await sheet(page, '192.0.2.9').waitFor();
     await page.goBack();
     await hasFocus(button(page, /Behind/));
-    assert.deepEqual(await calls(page), []);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
   });
 });
 
@@ -135,14 +137,16 @@ test('the operator’s tools call the node, and show its errors', async () => {
     await button(page, 'Diagnostic report').click();
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save report').click()]);
     assert.equal(file.suggestedFilename(), 'parley-report.txt');
-    assert.deepEqual(await calls(page), [
-      'addBootstrap /ip4/192.0.2.1/tcp/4001/p2p/ID',
-      'removeBootstrap ID',
-      'unblock ID',
-      'checkStore',
-      'deletePurged',
-      'log trace 10',
-    ]);
+    await expect
+      .poll(() => calls(page))
+      .toStrictEqual([
+        'addBootstrap /ip4/192.0.2.1/tcp/4001/p2p/ID',
+        'removeBootstrap ID',
+        'unblock ID',
+        'checkStore',
+        'deletePurged',
+        'log trace 10',
+      ]);
   });
 });
 
@@ -159,26 +163,31 @@ test('the page polls the node every five seconds, and only while it is visible',
       }, hidden);
     const first = await asked();
     await page.clock.runFor(11_000);
-    assert.equal((await asked()) - first, 2);
+    const whileVisible = await asked();
+    assert.equal(whileVisible - first, 2);
     await look(true);
     await page.clock.runFor(60_000);
-    assert.equal((await asked()) - first, 2);
+    const whileHidden = await asked();
+    assert.equal(whileHidden - first, 2);
     await look(false);
-    assert.equal((await asked()) - first, 3);
+    const afterReturn = await asked();
+    assert.equal(afterReturn - first, 3);
   }));
 
 test('nodes on one host have different names, which fit on a phone with large right-to-left text', async () => {
   await visit('crowded', { phone: true }, async page => {
     await button(page, 'Show all 21').click();
     await button(page, 'Show fewer').waitFor();
-    const names = await page.getByRole('region', { name: 'Nodes', exact: true }).locator('.name').allTextContents();
-    assert.equal(new Set(names).size, 21);
+    await eventually(async () => {
+      const names = await page.getByRole('region', { name: 'Nodes', exact: true }).locator('.name').allTextContents();
+      assert.equal(new Set(names).size, 21);
+    });
     await page.evaluate(() => {
       document.documentElement.dir = 'rtl';
       document.documentElement.style.fontSize = '200%';
     });
-    assert.deepEqual(await overflowing(page), []);
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
+    await expect.poll(() => overflowing(page)).toStrictEqual([]);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
   });
 });
 
@@ -192,6 +201,6 @@ test('the operator sees who stores the most, and blocks and unblocks that user',
     await button(card, /^Unblock: 0xd6fa/).click();
     await hasFocus(button(card, /^Block: 0xd6fa/));
     const address = '0xd6fa91c03be27a5518cc40e9b1f07d3a6e52fbef';
-    assert.deepEqual(await calls(page), [`blockUser ${address}`, `unblockUser ${address}`]);
+    await expect.poll(() => calls(page)).toStrictEqual([`blockUser ${address}`, `unblockUser ${address}`]);
   });
 });

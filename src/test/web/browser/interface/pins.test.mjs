@@ -1,5 +1,5 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { choose, messageMenu } from '../screens/chat.mjs';
 import { pinned } from '../screens/pins.mjs';
 import { chat, details, press, see, steps } from '../screens/steps.mjs';
@@ -30,7 +30,7 @@ test('the form of a description warns that the server reads it, and counts bytes
     const field = page.getByRole('dialog').getByLabel('About this group');
     await field.fill('ö'.repeat(251));
     await see(/^Too long/)(page);
-    assert.ok(await page.getByRole('button', { name: 'Save', exact: true }).isDisabled());
+    await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeDisabled();
 
     await field.fill(' Tuesdays at <b>six</b> ');
     await press(/^Save$/)(page);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { arrivingPoll, BOATS, FOOD, newEvent, newPoll, REGATTA } from '../screens/polls.mjs';
 import { chat, press, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
@@ -13,7 +14,7 @@ test('a tap on an option votes, and a tap on its number only shows the names', (
     await page.getByRole('button', { name: /^2 votes for .The eight/ }).tap();
     await page.getByRole('dialog', { name: '3 people voted' }).getByText('Jonas Weber').waitFor();
     await page.keyboard.press('Escape');
-    assert.deepEqual(await callsOf(page, 'vote'), []);
+    await expect.poll(() => callsOf(page, 'vote')).toStrictEqual([]);
 
     await page.getByText('The eight', { exact: true }).tap();
     await option(page, 'A double', false).tap();
@@ -23,7 +24,9 @@ test('a tap on an option votes, and a tap on its number only shows the names', (
     await option(page, 'Cake', false).tap();
     await option(page, 'Salad', false).tap();
     await option(page, 'Cake', true).tap();
-    assert.deepEqual(await callsOf(page, 'vote'), ['vote 0', 'vote 1', 'vote ', 'vote 0', 'vote 0,1', 'vote 1']);
+    await expect
+      .poll(() => callsOf(page, 'vote'))
+      .toStrictEqual(['vote 0', 'vote 1', 'vote ', 'vote 0', 'vote 0,1', 'vote 1']);
   }));
 
 test('a poll with 1 000 votes draws only the names that are in view', () =>
@@ -31,7 +34,8 @@ test('a poll with 1 000 votes draws only the names that are in view', () =>
     await steps(chat('Rowing club'), arrivingPoll('ada', BOATS, [900, 100, 0]), press('Show votes'))(page);
     const sheet = page.getByRole('dialog', { name: '1,000 people voted' });
     await sheet.getByText('900 votes').waitFor();
-    assert.ok((await sheet.locator('.row').count()) < 100);
+    const drawn = await sheet.locator('.row').count();
+    assert.ok(drawn < 100);
   }));
 
 test('the forms send a poll without its empty options, and an event in the local time', () =>
@@ -54,18 +58,18 @@ test('the forms send a poll without its empty options, and an event in the local
     await page.getByLabel('Ends').fill('2031-04-12T14:00');
     await press('Send event')(page);
     await page.getByRole('group', { name: 'Regatta' }).waitFor();
-    assert.deepEqual(
-      (await callsOf(page, 'poll')).map(call => JSON.parse(call.slice('poll '.length))),
-      [
+    await expect
+      .poll(async () => (await callsOf(page, 'poll')).map(call => JSON.parse(call.slice('poll '.length))))
+      .toStrictEqual([
         { question: 'Which day?', options: ['Saturday', 'Sunday'], several: true },
         { ...REGATTA, question: 'Regatta', options: ['Yes', 'Maybe', 'No'] },
-      ],
-    );
+      ]);
   }));
 
 test('an event has the language and the time zone of its reader', () =>
   visit('', { timezoneId: 'America/New_York' }, async page => {
     await steps(chat('Rowing club'), arrivingPoll('ken', REGATTA, [0, 0, 0]))(page);
-    const text = await page.getByRole('group', { name: REGATTA.question }).textContent();
-    assert.match(text, /Sat.*12.*2031.*3:30.*8:00.*Yes0Maybe0No0/s);
+    await expect(page.getByRole('group', { name: REGATTA.question })).toHaveText(
+      /Sat.*12.*2031.*3:30.*8:00.*Yes0Maybe0No0/s,
+    );
   }));

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { chooseFile, choosePhoto, photoSheet } from '../screens/profile.mjs';
 import { chat, press } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
@@ -24,7 +25,8 @@ test('a photo is cropped by keyboard, saved and removed', () =>
     await page.getByText('people who run servers').waitFor();
     await choosePhoto(false)(page);
     for (let i = 0; i < 10; i++) await page.keyboard.press('ArrowLeft');
-    assert.deepEqual(await save(page), { type: 'image/webp', isSquare: true, isBlue: true });
+    const saved = await save(page);
+    assert.deepEqual(saved, { type: 'image/webp', isSquare: true, isBlue: true });
 
     await press('Change photo')(page);
     await press('Remove photo')(page);
@@ -43,7 +45,8 @@ test('even noise fits, also where the browser cannot write WebP; a file that is 
     await chooseFile(Buffer.from('<svg/>'))(page);
     await page.getByRole('alert').filter({ hasText: 'can’t be used' }).waitFor();
     await choosePhoto(true)(page);
-    assert.equal((await save(page)).type, 'image/jpeg');
+    const saved = await save(page);
+    assert.equal(saved.type, 'image/jpeg');
   }));
 
 test('typing shows in the chat and in its row, moves no message and is no live region; a damaged photo shows the flag', () =>
@@ -57,8 +60,9 @@ test('typing shows in the chat and in its row, moves no message and is no live r
       parley.describe(chatNamed('Ada'), { peer, typing: [peer] });
     });
     const line = page.locator('.typing-line', { hasText: /Ada Ferreira.? is typing/ });
-    assert.equal(await line.evaluate(one => one.closest('[aria-live], [role=status], [role=log]')), null);
-    assert.deepEqual(await last.boundingBox(), before);
+    await expect.poll(() => line.evaluate(one => one.closest('[aria-live], [role=status], [role=log]'))).toBe(null);
+    const after = await last.boundingBox();
+    assert.deepEqual(after, before);
     await page.locator('.chat-row', { hasText: 'typing' }).waitFor();
     await page.locator('.chat-header image').waitFor({ state: 'detached' });
   }));

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { chat, goTo, press, steps, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -12,7 +14,7 @@ test('the page speaks the language of the browser, and another one when asked', 
     await press('Sprache')(page);
     await page.getByRole('radio', { name: 'English' }).check();
     await page.getByRole('dialog', { name: 'Language' }).waitFor();
-    assert.equal(await page.locator('html').getAttribute('lang'), 'en');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   }));
 
 test('a language of another region is better than English, and Arabic is written from right to left', () =>
@@ -27,7 +29,7 @@ test('a language of another region is better than English, and Arabic is written
   }));
 
 test('in Arabic, the time beside a Latin text begins on the right, and a Latin title is cut at its end', () =>
-  visit('', { locale: 'ar', reducedMotion: 'reduce', viewport: { width: 280, height: 600 } }, async page => {
+  visit('', { locale: 'ar', viewport: { width: 280, height: 600 } }, async page => {
     await page.locator('html[dir="rtl"]').waitFor();
     await chat('Harbour crew')(page);
     /** The left edges of the first and the last character of an element's text. */
@@ -41,12 +43,14 @@ test('in Arabic, the time beside a Latin text begins on the right, and a Latin t
         }),
       );
 
-    const [hour, period] = await ends(page.locator('.theirs .words:dir(ltr) > .meta').last());
-    assert.ok(hour > period);
+    await eventually(async () => {
+      const [hour, period] = await ends(page.locator('.theirs .words:dir(ltr) > .meta').last());
+      assert.ok(hour > period);
 
-    const [first, last] = await ends(page.locator('.chat-identity .name'));
-    const { x, width } = await page.locator('.chat-identity button').boundingBox();
-    assert.ok(first >= x - 1 && last > x + width);
+      const [first, last] = await ends(page.locator('.chat-identity .name'));
+      const { x, width } = await page.locator('.chat-identity button').boundingBox();
+      assert.ok(first >= x - 1 && last > x + width);
+    });
   }));
 
 test('a text that a language lacks is shown in English', () =>
@@ -85,18 +89,18 @@ test('the note to self is found by its title, and has nobody to block or verify'
     await page.getByText('Only you can read these notes').waitFor();
     await page.locator('.chat-header h1 button').click();
     await page.locator('.details').getByRole('heading', { name: 'Note to self' }).waitFor();
-    assert.equal(await page.getByRole('button', { name: /Block|Safety number|Nickname/ }).count(), 0);
+    await expect(page.getByRole('button', { name: /Block|Safety number|Nickname/ })).toHaveCount(0);
   }));
 
 test('the bar of the browser follows the chosen appearance', () =>
   visit('', { phone: true }, async page => {
     const bars = () => page.locator('meta[name=theme-color]').evaluateAll(all => all.map(meta => meta.content));
     await open(page);
-    assert.equal(await page.getByRole('button', { name: 'Keyboard shortcuts' }).count(), 0);
+    await expect(page.getByRole('button', { name: 'Keyboard shortcuts' })).toHaveCount(0);
     await page.getByRole('radio', { name: 'Dark' }).check();
-    assert.deepEqual(await bars(), ['rgb(19, 31, 51)', 'rgb(19, 31, 51)']);
+    await expect.poll(bars).toStrictEqual(['rgb(19, 31, 51)', 'rgb(19, 31, 51)']);
     await page.getByRole('radio', { name: 'Light' }).check();
-    assert.deepEqual(await bars(), ['rgb(251, 250, 246)', 'rgb(251, 250, 246)']);
+    await expect.poll(bars).toStrictEqual(['rgb(251, 250, 246)', 'rgb(251, 250, 246)']);
   }));
 
 test('recovery words hide with the window, print alone, and count as saved only after they were typed back', () =>
@@ -104,16 +108,18 @@ test('recovery words hide with the window, print alone, and count as saved only 
     const words = page.locator('.page').getByRole('listitem');
     await open(page);
     await press('Recovery words Not saved')(page);
-    assert.ok(await page.getByRole('button', { name: 'I’ve written them down' }).isDisabled());
+    await expect(page.getByRole('button', { name: 'I’ve written them down' })).toBeDisabled();
     await press('Show words')(page);
-    assert.equal(await words.last().textContent(), '12 picnic');
+    await expect(words.last()).toHaveText('12 picnic');
 
     await page.evaluate(() => void (window.print = () => dispatchEvent(new Event('blur'))));
     await press('Print')(page);
     await words.first().waitFor({ state: 'detached' });
-    assert.doesNotMatch(await page.locator('body').innerText(), /picnic/);
+    await expect(page.locator('body')).not.toHaveText(/picnic/, { useInnerText: true });
     await page.emulateMedia({ media: 'print' });
-    assert.match(await page.locator('body').innerText(), /^Parley recovery words(\s+\d+\s+[a-z]+){12}\s*$/);
+    await expect(page.locator('body')).toHaveText(/^Parley recovery words(\s+\d+\s+[a-z]+){12}\s*$/, {
+      useInnerText: true,
+    });
     await page.emulateMedia({ media: 'screen' });
 
     await press('Show words')(page);
@@ -128,7 +134,7 @@ test('recovery words hide with the window, print alone, and count as saved only 
     await page.getByText('aren’t stored on this device').waitFor();
     await press(/^Back$/)(page);
     await page.getByRole('button', { name: 'Recovery words', exact: true }).waitFor();
-    assert.deepEqual(await calls(page), ['confirmWords']);
+    await expect.poll(() => calls(page)).toStrictEqual(['confirmWords']);
   }));
 
 test('a reset of the encryption leads to the second set of words', () =>
@@ -156,12 +162,12 @@ test('a device is linked only when the user confirms its digits', () =>
     await ask();
     await page.keyboard.press('Escape');
     await page.getByText('The device wasn’t linked.').waitFor();
-    assert.deepEqual(await calls(page), []);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
     await press('Get a new code')(page);
     await ask();
     await press('Link device')(page);
     await heading(page, 'Devices');
-    assert.deepEqual(await calls(page), ['confirmDevice']);
+    await expect.poll(() => calls(page)).toStrictEqual(['confirmDevice']);
   }));
 
 test('the passphrase of a backup file is one that a single line can take', () =>
@@ -171,7 +177,7 @@ test('the passphrase of a backup file is one that a single line can take', () =>
     await page.getByLabel('Passphrase').fill(' two\nlines \n');
     await Promise.all([page.waitForEvent('download'), press('Save backup file')(page)]);
     await page.getByRole('dialog').getByText('two lines').waitFor();
-    assert.deepEqual(await calls(page), ['saveCopy two lines']);
+    await expect.poll(() => calls(page)).toStrictEqual(['saveCopy two lines']);
   }));
 
 test('a mistyped passphrase does not lock the device', () =>
@@ -182,7 +188,7 @@ test('a mistyped passphrase does not lock the device', () =>
     await page.getByLabel('Repeat passphrase').fill('harbor');
     await press('Set passphrase')(page);
     await page.getByText('The passphrases don’t match.').waitFor();
-    assert.equal(await page.evaluate(() => window.parley.me.value.locked), false);
+    await expect.poll(() => page.evaluate(() => window.parley.me.value.locked)).toBe(false);
     await page.getByLabel('Repeat passphrase').fill('harbour');
     await press('Set passphrase')(page);
     await page.getByRole('switch', { checked: true }).waitFor();
@@ -195,7 +201,7 @@ test('logging out offers to save the account first', () =>
     await press('Recovery words')(page);
     await press('Remind me later')(page);
     await heading(page, 'Advanced');
-    assert.ok(await page.evaluate(() => window.parley.settings.value.remindAfter > Date.now()));
+    await expect.poll(() => page.evaluate(() => window.parley.settings.value.remindAfter > Date.now())).toBeTruthy();
     await press('Log out on this device')(page);
     await press('Delete and log out')(page);
     await heading(page, 'You’re logged out');
@@ -207,7 +213,7 @@ test('unblocking keeps the focus on the page, and can be undone', () =>
     await open(page, 'blocked');
     await press('Unblock')(page);
     await page.getByText('You haven’t blocked anyone.').waitFor();
-    assert.equal(await page.locator(':focus').textContent(), 'Blocked people');
+    await expect(page.locator(':focus')).toHaveText('Blocked people');
     await press('Undo')(page);
     await page.getByRole('button', { name: 'Unblock' }).waitFor();
   }));
@@ -219,7 +225,7 @@ test('a device with an old encryption key takes the second set of words', () =>
     await page.getByRole('textbox', { name: 'Recovery words' }).fill(WORDS);
     await press('Use these words')(page);
     await page.getByRole('dialog').waitFor({ state: 'detached' });
-    assert.deepEqual(await calls(page), [`useWords ${WORDS}`]);
+    await expect.poll(() => calls(page)).toStrictEqual([`useWords ${WORDS}`]);
   }));
 
 test('when the server knows no encryption key, the remedy asks for no words', () =>
@@ -228,5 +234,5 @@ test('when the server knows no encryption key, the remedy asks for no words', ()
     await page.locator('.strip.urgent button').click();
     await press('Set up encryption')(page);
     await page.getByRole('dialog').waitFor({ state: 'detached' });
-    assert.deepEqual(await calls(page), ['resetEncryptionKey']);
+    await expect.poll(() => calls(page)).toStrictEqual(['resetEncryptionKey']);
   }));

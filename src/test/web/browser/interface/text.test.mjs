@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { chat } from '../screens/steps.mjs';
 import { fenced, jumpButton, mentionMara, scrollUp, write } from '../screens/text.mjs';
 import { swipe } from '../touch.mjs';
 import { visit } from './visit.mjs';
 
-const PHONE = { phone: true, reducedMotion: 'reduce' };
+const PHONE = { phone: true };
 
 const lastMessage = page => page.locator('.message').last();
 
@@ -27,13 +28,15 @@ test('Markdown becomes elements, never HTML, and each link shows where it leads'
     const row = lastMessage(page);
     await row.getByRole('blockquote').waitFor();
 
-    assert.equal(await row.locator('strong em').textContent(), 'b');
-    assert.deepEqual(await row.getByRole('listitem').allTextContents(), ['• g', '• h']);
-    assert.equal(await row.locator('img').count(), 0);
-    assert.deepEqual(await row.locator('a').evaluateAll(links => links.map(link => [link.textContent, link.href])), [
-      ['https://evil.example', 'https://evil.example/'],
-      ['https://c.example/d_e', 'https://c.example/d_e'],
-    ]);
+    await expect(row.locator('strong em')).toHaveText('b');
+    await expect(row.getByRole('listitem')).toHaveText(['• g', '• h']);
+    await expect(row.locator('img')).toHaveCount(0);
+    await expect
+      .poll(() => row.locator('a').evaluateAll(links => links.map(link => [link.textContent, link.href])))
+      .toStrictEqual([
+        ['https://evil.example', 'https://evil.example/'],
+        ['https://c.example/d_e', 'https://c.example/d_e'],
+      ]);
     await page.locator('.chat-row', { hasText: 'a b <img src=x>' }).waitFor();
   });
 });
@@ -47,8 +50,10 @@ test('an emoji is large if it stands alone', async () => {
     };
     const usual = await sizeOf('Yes');
 
-    assert.ok((await sizeOf('👍🏽')) > 2 * usual);
-    assert.deepEqual([await sizeOf('Yes 👍'), await sizeOf('1')], [usual, usual]);
+    const alone = await sizeOf('👍🏽');
+    assert.ok(alone > 2 * usual);
+    const others = [await sizeOf('Yes 👍'), await sizeOf('1')];
+    assert.deepEqual(others, [usual, usual]);
   });
 });
 
@@ -60,14 +65,14 @@ test('a long code block folds, scrolls by itself, and is copied whole', async ()
     await write(fenced(code))(page);
     const row = lastMessage(page);
     await row.getByRole('button', { name: 'Copy code' }).click();
-    assert.equal(await page.evaluate(() => window.copied), code);
-    assert.doesNotMatch(await row.textContent(), /end/);
+    await expect.poll(() => page.evaluate(() => window.copied)).toBe(code);
+    await expect(row).not.toHaveText(/end/);
 
     await swipe(row.locator('code'), -100);
     await page.waitForFunction(() => document.querySelector('.code-block code').scrollLeft > 0);
     await row.getByRole('button', { name: 'Read more' }).press('Enter');
     await row.getByText('end').waitFor();
-    assert.equal(await row.locator('code').textContent(), code);
+    await expect(row.locator('code')).toHaveJSProperty('textContent', code);
   });
 });
 
@@ -77,7 +82,8 @@ test('a mention shows the reader’s name for the person, and opens them', async
     await write('{mara}, ask {ken}')(page);
     const { mara, ken } = await page.evaluate(() => window.people);
     await page.locator('.mention.me', { hasText: `@${mara.name}` }).waitFor();
-    assert.doesNotMatch(await page.locator('#parley').textContent(), /@you/);
+    const shown = await page.locator('#parley').textContent();
+    assert.doesNotMatch(shown, /@you/);
 
     await lastMessage(page)
       .getByRole('button', { name: `@${ken.name}` })
@@ -113,7 +119,7 @@ test('@ completes members by keyboard, and mentions survive typing around them, 
     await keyboard.type('and @elis');
     await keyboard.press('Tab');
     await keyboard.type('@all mail@t');
-    assert.equal(await page.getByRole('listbox').count(), 0);
+    await expect(page.getByRole('listbox')).toHaveCount(0);
     await keyboard.press('Home');
     await keyboard.type('@t');
     await page.getByRole('option', { name: 'Tom Becker' }).waitFor();
@@ -122,7 +128,8 @@ test('@ completes members by keyboard, and mentions survive typing around them, 
     await chat('Ada')(page);
     await chat('Rowing club')(page);
 
-    assert.deepEqual(await send(page), [
+    const sent = await send(page);
+    assert.deepEqual(sent, [
       '@t😀 @Piotr Nowak and @Élise Martin @all mail@t',
       false,
       '@Piotr Nowak=Piotr Nowak',
@@ -135,16 +142,13 @@ test('@ completes members by keyboard, and mentions survive typing around them, 
     await keyboard.press('Control+Home');
     await keyboard.type('*Hi* \n');
     await lastMessage(page).locator('strong').waitFor();
-    assert.deepEqual(await lastMessage(page).locator('.mention').allTextContents(), [
-      '@Piotr Nowak',
-      '@Élise Martin',
-      '@all',
-    ]);
+    await expect(lastMessage(page).locator('.mention')).toHaveText(['@Piotr Nowak', '@Élise Martin', '@all']);
 
     await field.pressSequentially('@tom\n');
     await keyboard.press('Backspace');
     await keyboard.press('Backspace');
-    assert.deepEqual(await send(page), ['@Tom Becke', false], 'a changed name is no mention');
+    const shortened = await send(page);
+    assert.deepEqual(shortened, ['@Tom Becke', false], 'a changed name is no mention');
   });
 });
 
@@ -161,7 +165,8 @@ test('a tap completes a name and leaves the focus in the field; only admins are 
     await page.getByRole('option', { name: 'Diego Álvarez' }).tap();
     await page.locator('#composer:focus').waitFor();
 
-    assert.deepEqual(await send(page), ['@Diego Álvarez ', false, '@Diego Álvarez=Diego Álvarez']);
+    const sent = await send(page);
+    assert.deepEqual(sent, ['@Diego Álvarez ', false, '@Diego Álvarez=Diego Álvarez']);
   });
 });
 
@@ -172,17 +177,18 @@ test('Ctrl+B, I and E wrap the selection, and Enter in an open code block makes 
     const field = page.locator('#composer');
     await field.pressSequentially('hello @tom\n');
     for (const key of ['a', 'b', 'i', 'i']) await keyboard.press(`Control+${key}`);
-    assert.deepEqual(await send(page), ['**hello @Tom Becker** ', true, '@Tom Becker=Tom Becker']);
+    const sent = await send(page);
+    assert.deepEqual(sent, ['**hello @Tom Becker** ', true, '@Tom Becker=Tom Becker']);
 
     await field.fill('a\nb');
     for (const key of ['a', 'e']) await keyboard.press(`Control+${key}`);
-    assert.equal(await field.inputValue(), fenced('a\nb'));
+    await expect(field).toHaveValue(fenced('a\nb'));
     await keyboard.press('Control+z');
-    assert.equal(await field.inputValue(), 'a\nb');
+    await expect(field).toHaveValue('a\nb');
 
     await field.fill('');
     await keyboard.type(`${fenced('one\ntwo')}\n`);
     await page.locator('.own .code-block', { hasText: 'two' }).waitFor();
-    assert.equal(await field.inputValue(), '');
+    await expect(field).toHaveValue('');
   });
 });

@@ -1,6 +1,7 @@
 // Still pictures of videos, and making videos smaller before they are sent.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { receive } from '../screens/files.mjs';
 import { VIDEO } from '../screens/media.mjs';
 import { chat } from '../screens/steps.mjs';
@@ -47,7 +48,7 @@ test('a video shows its thumbnail without being loaded, but not a stranger’s',
     await receive(page, VIDEO);
     const id = await receive(page, file);
     await page.locator(`[id="${id}"] .still img`).waitFor();
-    assert.deepEqual(await loads(page), [`load ${id} 0 thumbnail`]);
+    await expect.poll(() => loads(page)).toStrictEqual([`load ${id} 0 thumbnail`]);
   }));
 
 test('a video is sent when it is ready, also from another chat, and later texts do not wait for it', () =>
@@ -67,14 +68,14 @@ test('a video is sent when it is ready, also from another chat, and later texts 
 
     await page.locator('.own', { hasText: 'Waves' }).waitFor();
     await page.locator('.attached').waitFor({ state: 'detached' });
-    assert.match((await sends(page))[1], /^send Waves waves.mp4 \d+ 640 360$/);
+    await expect.poll(async () => (await sends(page))[1]).toMatch(/^send Waves waves.mp4 \d+ 640 360$/);
   }));
 
 test('the original is sent on request, during the conversion and after it', () =>
   withVideo(async (page, choose) => {
     await choose();
     await page.getByText('waves.mp4').waitFor();
-    assert.equal(await page.getByText('may reveal where').count(), 0);
+    await expect(page.getByText('may reveal where')).toHaveCount(0);
     await button(page, 'Send original').click();
     await page.getByText('may reveal where').waitFor();
     await button(page, /^Remove .waves.webm/).click();
@@ -95,11 +96,12 @@ test('a cancel sends nothing and puts the caption back, and the next video is co
     await write(page, 'Wrong one');
     await button(page, /^Remove .waves.webm/).click();
     await page.waitForFunction(() => document.querySelector('#composer').value === 'Wrong one');
-    assert.deepEqual(await sends(page), []);
+    await expect.poll(() => sends(page)).toStrictEqual([]);
 
     await page.evaluate(() => window.goOn());
     await choose();
-    assert.equal((await send(page)).name, 'waves.mp4');
+    const sent = await send(page);
+    assert.equal(sent.name, 'waves.mp4');
   }));
 
 test('a video that cannot be converted goes as it is, or says why it is too large', () =>
@@ -107,7 +109,8 @@ test('a video that cannot be converted goes as it is, or says why it is too larg
     await page.evaluate(() => (VideoEncoder.isConfigSupported = async () => ({ supported: false })));
     await choose();
     await page.getByText(/couldn’t be made smaller here. Original videos may reveal/).waitFor();
-    assert.equal((await send(page)).size, video.buffer.length);
+    const sent = await send(page);
+    assert.equal(sent.size, video.buffer.length);
 
     await page.evaluate(() => (window.parley.files.largest.value = 1_000_000));
     await choose();
@@ -127,7 +130,8 @@ test('a video goes as it is rather than without its sound, and if the encoder fa
       await page.evaluate(fault);
       await choose();
       await page.getByText('may reveal where').waitFor();
-      assert.equal((await send(page)).size, video.buffer.length);
+      const sent = await send(page);
+      assert.equal(sent.size, video.buffer.length);
     });
   }
 });
@@ -145,7 +149,7 @@ test('a video whose conversion fails after it was sent comes back with the warni
     await write(page, 'At home');
     await chat('Rowing club')(page);
     await page.locator('.attached').waitFor({ state: 'detached' });
-    assert.equal(await asksBeforeClosing(), true);
+    await expect.poll(asksBeforeClosing).toBe(true);
 
     await page.evaluate(() => window.goOn());
 
@@ -153,9 +157,10 @@ test('a video whose conversion fails after it was sent comes back with the warni
     await chat('Ada')(page);
     await page.getByText(/couldn’t be made smaller here. Original videos may reveal/).waitFor();
     await page.waitForFunction(() => document.querySelector('#composer').value === 'At home');
-    assert.deepEqual(await sends(page), []);
-    assert.equal((await send(page)).size, video.buffer.length);
-    assert.equal(await asksBeforeClosing(), false);
+    await expect.poll(() => sends(page)).toStrictEqual([]);
+    const sent = await send(page);
+    assert.equal(sent.size, video.buffer.length);
+    await expect.poll(asksBeforeClosing).toBe(false);
   }));
 
 test('a chosen photo has a placeholder until it is prepared', () =>

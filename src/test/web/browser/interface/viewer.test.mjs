@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expect } from '../expect.mjs';
 import { openPhoto, photos, receive } from '../screens/files.mjs';
 import { chat } from '../screens/steps.mjs';
 import { doubleTap, pinch, swipe } from '../touch.mjs';
 import { calls, loads, visit } from './visit.mjs';
 
-const STILL = { reducedMotion: 'reduce' };
-const PHONE = { ...STILL, phone: true };
+const PHONE = { phone: true };
 
 const viewer = page => page.getByRole('dialog', { name: 'Photo viewer' });
 const stage = page => page.locator('.viewer-stage');
@@ -55,47 +55,47 @@ test('a tap hides the bars, two fingers and a double tap zoom, and panning stops
     await stage(page).tap();
     await page.locator('.without-bars').waitFor();
     await pinch(stage(page), 100, 200);
-    assert.deepEqual(await zoom(page), [2, 0, 0]);
+    await expect.poll(() => zoom(page)).toStrictEqual([2, 0, 0]);
     await swipe(stage(page), -100, 160);
-    assert.deepEqual(await zoom(page), [2, -100, 0]);
+    await expect.poll(() => zoom(page)).toStrictEqual([2, -100, 0]);
     await swipe(stage(page), -150);
-    assert.deepEqual(await zoom(page), [2, -180, 0]);
+    await expect.poll(() => zoom(page)).toStrictEqual([2, -180, 0]);
     await pinch(stage(page), 300, 60);
-    assert.deepEqual(await zoom(page), [1, 0, 0]);
+    await expect.poll(() => zoom(page)).toStrictEqual([1, 0, 0]);
     // What is under the finger stays there.
     await doubleTap(stage(page), 100);
-    assert.deepEqual(await zoom(page), [2.5, -150, 0]);
+    await expect.poll(() => zoom(page)).toStrictEqual([2.5, -150, 0]);
     await doubleTap(stage(page));
-    assert.deepEqual(await zoom(page), [1, 0, 0]);
+    await expect.poll(() => zoom(page)).toStrictEqual([1, 0, 0]);
     await isAt(page, '2 of 4');
   });
 });
 
 test('the mouse, the keys and the buttons zoom and turn', async () => {
-  await visit('', STILL, async page => {
+  await visit('', {}, async page => {
     await openEight(page);
     const scale = async () => (await zoom(page))[0];
     await stage(page).dblclick();
-    assert.equal(await scale(), 2.5);
+    await expect.poll(scale).toBe(2.5);
     const { x, y, width, height } = await stage(page).boundingBox();
     await page.mouse.down();
     await page.mouse.move(x + width / 2 + 50, y + height / 2 + 30);
     await page.mouse.up();
     await page.keyboard.press('ArrowRight');
-    assert.deepEqual(await zoom(page), [2.5, -30, 30]);
+    await expect.poll(() => zoom(page)).toStrictEqual([2.5, -30, 30]);
     await page.keyboard.press('0');
     await page.mouse.wheel(0, -300);
     await page.locator('.zoomed').waitFor();
-    assert.equal(await scale(), 2);
+    await expect.poll(scale).toBe(2);
     for (const key of ['+', '+', '+', '-']) await page.keyboard.press(key);
-    assert.equal(await scale(), 4);
+    await expect.poll(scale).toBe(4);
     await button(page, 'Zoom out').click();
-    assert.equal(await scale(), 2);
+    await expect.poll(scale).toBe(2);
     await button(page, 'Next photo').click();
     await isAt(page, '3 of 4');
-    assert.equal(await scale(), 1);
+    await expect.poll(scale).toBe(1);
     await button(page, 'Zoom in').click();
-    assert.equal(await scale(), 2);
+    await expect.poll(scale).toBe(2);
     await button(page, 'Previous photo').click();
     await isAt(page, '2 of 4');
     await stage(page).click({ position: { x: 4, y: 40 } });
@@ -104,7 +104,7 @@ test('the mouse, the keys and the buttons zoom and turn', async () => {
 });
 
 test('Back and Escape close only the viewer, and the focus goes to the photo, the message or the composer', async () => {
-  await visit('', STILL, async page => {
+  await visit('', {}, async page => {
     for (const close of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
       await openEight(page);
       await close();
@@ -120,12 +120,12 @@ test('Back and Escape close only the viewer, and the focus goes to the photo, th
     await page.locator('#composer:focus').fill('Lovely');
     await page.keyboard.press('Enter');
     await page.locator('.message', { hasText: 'Lovely' }).waitFor();
-    assert.match((await calls(page)).at(-1), /^send Lovely \w{64}$/);
+    await expect.poll(async () => (await calls(page)).at(-1)).toMatch(/^send Lovely \w{64}$/);
   });
 });
 
 test('the viewer goes through an album and on into the next, past its other files', async () => {
-  await visit('', STILL, async page => {
+  await visit('', {}, async page => {
     await chat('Ada')(page);
     const [sunrise, eight, oars] = photos(3);
     await receive(page, [sunrise, { ...eight, name: 'start.mp4', milliseconds: 1 }, { name: 'Crew.ods' }, eight]);
@@ -134,14 +134,15 @@ test('the viewer goes through an album and on into the next, past its other file
     await isAt(page, '2 of 4');
     const download = page.waitForEvent('download');
     await button(page, 'Save').click();
-    assert.equal((await download).suggestedFilename(), 'eight.jpg');
+    const fileName = (await download).suggestedFilename();
+    assert.equal(fileName, 'eight.jpg');
     await page.keyboard.press('ArrowRight');
     await viewer(page).getByRole('img', { name: 'oars.jpg' }).waitFor();
   });
 });
 
 test('the viewer reaches photos outside the window, loads only those nearby, and frees them', async () => {
-  await visit('', STILL, async page => {
+  await visit('', {}, async page => {
     await page.evaluate(() => {
       const { parley, people } = window;
       const chat = people.chatWith(people.ada);
@@ -165,8 +166,8 @@ test('the viewer reaches photos outside the window, loads only those nearby, and
     await button(page, 'Photo 20').focus();
     for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
     await viewer(page).getByRole('img', { name: 'old 15' }).waitFor();
-    assert.ok(await viewer(page).evaluate(dialog => dialog.contains(document.activeElement)));
-    assert.equal(new Set(await loads(page)).size, 8);
+    await expect.poll(() => viewer(page).evaluate(dialog => dialog.contains(document.activeElement))).toBeTruthy();
+    await expect.poll(async () => new Set(await loads(page)).size).toBe(8);
     await button(page, 'Close').click();
     await isClosed(page);
     await page.waitForFunction(() => window.urls === 1);

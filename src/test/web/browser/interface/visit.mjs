@@ -9,9 +9,9 @@ after(async () => {
   server.close();
 });
 
-/** Runs `steps` in a page of its own. */
+/** Runs `steps` in a page of its own, without animations: they cost CPU time, and clicks wait for them. */
 export async function visit(query, options, steps) {
-  const page = await open(browser, server.address + query, options);
+  const page = await open(browser, server.address + query, { reducedMotion: 'reduce', ...options });
   await page.locator('#parley > *').first().waitFor();
   await steps(page);
   await page.context().close();

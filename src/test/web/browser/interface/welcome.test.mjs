@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from '../../wait.mjs';
+import { expect } from '../expect.mjs';
 import { press, OTHER_WORDS, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -7,20 +9,22 @@ test('a name is enough to start, and an invitation opens the chat with its sende
   const ada = '0xc4bad3c248edcf608bbd5652139374456583616f';
   await visit(`?welcome#${ada}`, {}, async page => {
     await page.getByRole('heading', { name: 'Ada Ferreira invites you' }).waitFor();
-    assert.equal(new URL(page.url()).hash, '', 'the address stays in no history');
-    assert.equal(await page.getByRole('button', { name: 'I’m already a member' }).count(), 0);
+    await expect.poll(() => new URL(page.url()).hash, 'the address stays in no history').toBe('');
+    await expect(page.getByRole('button', { name: 'I’m already a member' })).toHaveCount(0);
     await page.getByLabel('Your name').fill('Mara');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Ada Ferreira' }).waitFor();
-    assert.deepEqual(await calls(page), ['start Mara']);
+    await expect.poll(() => calls(page)).toStrictEqual(['start Mara']);
   });
 });
 
 test('the field and the button stay above the keyboard of a small phone', () =>
   visit('?welcome', { phone: true }, async page => {
     await page.setViewportSize({ width: 320, height: 270 });
-    const { y, height } = await page.getByRole('button', { name: 'Continue' }).boundingBox();
-    assert.ok(y + height <= 270, `the button ends at ${y + height}`);
+    await eventually(async () => {
+      const { y, height } = await page.getByRole('button', { name: 'Continue' }).boundingBox();
+      assert.ok(y + height <= 270, `the button ends at ${y + height}`);
+    });
   }));
 
 test('Back leads through the steps of signing in, and an invitation ends them', () =>
@@ -35,7 +39,7 @@ test('Back leads through the steps of signing in, and an invitation ends them', 
     await press('Enter recovery words')(page);
     await page.evaluate(() => (location.hash = window.people.ada.address));
     await page.getByRole('heading', { name: 'invites you' }).waitFor();
-    assert.equal(await page.getByLabel('Recovery words').count(), 0);
+    await expect(page.getByLabel('Recovery words')).toHaveCount(0);
   }));
 
 test('the field for recovery words takes a numbered list, corrects a word, and completes the last one', () =>
@@ -53,7 +57,7 @@ test('the field for recovery words takes a numbered list, corrects a word, and c
     await press('picnic')(page);
     await press('Restore account')(page);
     await page.getByRole('button', { name: 'Settings' }).waitFor();
-    assert.deepEqual(await calls(page), [`startWithWords ${WORDS}`, 'start Mara']);
+    await expect.poll(() => calls(page)).toStrictEqual([`startWithWords ${WORDS}`, 'start Mara']);
   }));
 
 test('words of no account here are taken only if the user insists', () =>
@@ -63,7 +67,7 @@ test('words of no account here are taken only if the user insists', () =>
     await page.getByRole('textbox', { name: 'Recovery words' }).fill(OTHER_WORDS);
     await press('Restore account')(page);
     await page.getByRole('dialog', { name: 'No account here has these words' }).waitFor();
-    assert.deepEqual(await calls(page), []);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
     await press('Continue anyway')(page);
     await page.getByRole('button', { name: 'Settings' }).waitFor();
   }));
@@ -76,7 +80,9 @@ test('a page that came over plain HTTP warns, and takes no existing account', ()
     await page.getByText('This connection isn’t secure.').waitFor();
     await press('I’m already a member')(page);
     await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
-    assert.deepEqual(await page.getByRole('button').evaluateAll(all => all.map(one => one.title)), ['Back']);
+    await expect
+      .poll(() => page.getByRole('button').evaluateAll(all => all.map(one => one.title)))
+      .toStrictEqual(['Back']);
   }));
 
 test('a wrong passphrase can be corrected without leaving the field', () =>
