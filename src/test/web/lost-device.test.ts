@@ -349,7 +349,7 @@ test('an admin who has lost her account comes back as an admin, and a former adm
     ['former', 'replaced'],
   );
   const link = await admin.replace(addressOf(una));
-  assert.equal((await ada.links.list()).find(({ id }) => id === link.id)!.leadsTo, 'admin');
+  assert.equal((await ada.links.list()).find(({ id }) => id === link.id)!.leadsTo, 'replacement');
   const again = await newcomer('Una', link);
   await admin.overview();
 

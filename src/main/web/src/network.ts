@@ -26,7 +26,7 @@ export interface Network {
 
 /** Where a link leads. The engine has checked it against the link. */
 export interface LinkPreview {
-  readonly leadsTo: 'person' | 'group' | 'channel' | 'network' | 'node';
+  readonly leadsTo: 'person' | 'group' | 'channel' | 'network' | 'node' | 'replacement';
   /** Of the group or channel, or else of the network. */
   readonly title: string;
   /** The name of the private network that a group or channel is in. */
@@ -72,7 +72,8 @@ export type LinkState = 'live' | 'expired' | 'used_up' | 'revoked' | 'inviter_le
 export interface Link {
   /** The address of the link's key. */
   readonly id: Address;
-  readonly leadsTo: 'people' | 'poster' | 'admin' | 'group' | 'node';
+  /** Whoever uses a `replacement` becomes the successor of a lost account, so it is never offered as an invitation. */
+  readonly leadsTo: 'people' | 'poster' | 'admin' | 'group' | 'node' | 'replacement';
   /** The group; its title is empty if the user is not in it. */
   readonly group?: { readonly id: ChatId; readonly title: string };
   /** Absent if it was made in the server's shell. */

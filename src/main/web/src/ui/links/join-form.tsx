@@ -61,7 +61,7 @@ const SHORT_TITLE = 24;
 function actionOf(preview: LinkPreview): string {
   const { leadsTo, title, joined } = preview;
   if (isForFirstAdmin(preview)) return t('join.first.go');
-  if (preview.replacesAccount) return t('welcome.continue');
+  if (preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');
   if (preview.needsApproval) return t('approval.ask');

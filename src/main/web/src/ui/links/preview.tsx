@@ -88,6 +88,8 @@ function describeLink(
   const body = <JoinForm link={link} preview={preview} />;
   if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
   if (preview.replacesAccount) return { picture: logo, title: t('join.replace'), text: t('join.replace.text'), body };
+  if (leadsTo === 'replacement')
+    return { picture: logo, title: t('join.replace'), text: t('join.replace.owner'), body };
   if (leadsTo === 'person' && inviter) {
     return {
       picture: <PersonFlag person={inviter} size={size} />,

@@ -112,6 +112,7 @@ class LostCommandTest {
     assertThat(late.err()).contains("ask an admin");
 
     Result replaced = run("ada", "network replace --yes --stolen-for 1d " + dora);
+    assertThat(run("ada", "network links").out()).contains("replaces the account " + dora + ":");
     run("dora", "chat lost --link " + replaced.out().strip());
 
     assertThat(replaced.err()).contains("removed: " + helper);

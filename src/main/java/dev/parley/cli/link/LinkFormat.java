@@ -70,6 +70,9 @@ public final class LinkFormat {
                     ? ", for an admin"
                     : link.needsApproval() ? ", with approval" : target,
                 user(link.maker(), names.get(link.maker()))));
+    if (link.replaces() != null) {
+      lines.add("  replaces the account " + link.replaces() + ": only for its owner");
+    }
     if (secret != null && link.state() == Link.State.LIVE) {
       lines.add("  " + secret.url());
     }
@@ -101,6 +104,7 @@ public final class LinkFormat {
         .put("for_nodes", link.forNodes())
         .put("admin", link.forAdmin())
         .put("approval", link.needsApproval())
+        .put("replaces", link.replaces() == null ? null : link.replaces().toString())
         .put("group", link.group() == null ? null : link.group().toHex())
         .put("joined", new JsonArray(link.joined().stream().map(Address::toString).toList()))
         .put("url", secret == null ? null : secret.url());

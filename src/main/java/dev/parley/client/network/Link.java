@@ -16,6 +16,7 @@ import java.util.Locale;
  * @param expires {@link #NO_LIMIT} if it never does
  * @param uses how many may join by it, or {@link #NO_LIMIT}
  * @param needsApproval whether those who come by it wait for an admin
+ * @param replaces the lost key whose owner the link is for; null for an ordinary invitation
  * @param group in the network's list, the group that the link leads to; otherwise null
  * @param ended since when it is not live; 0 if it is live, or if that is not known
  * @param joined at most 100 of those who came by it
@@ -33,6 +34,7 @@ public record Link(
     boolean forNodes,
     boolean forAdmin,
     boolean needsApproval,
+    Address replaces,
     Hash group,
     State state,
     long ended,

@@ -188,6 +188,7 @@ final class NetworkAnswers {
         json.getBoolean("for_nodes", false),
         json.getBoolean("admin", false),
         json.getBoolean("approval", false),
+        json.containsKey("replaces") ? address(json, "replaces") : null,
         group == null ? null : Hash.parse(group),
         RecordJson.constant(Link.State.class, text(json, "state"), "state"),
         number(json, "ended", 0),

@@ -33,6 +33,7 @@ export interface Invitation {
   readonly for_nodes: boolean;
   readonly admin?: boolean;
   readonly approval?: boolean;
+  readonly replaces?: Address | undefined;
   readonly group: ChatId | null;
   readonly state: LinkState;
   readonly ended: Time | null;

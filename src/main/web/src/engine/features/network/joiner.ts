@@ -80,7 +80,7 @@ export class Joiner {
       if (!network && (await this.isOutside(api)))
         throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
       const networkName = network?.title ?? this.user?.network.roster?.name;
-      const ofNetwork = to.for_nodes ? 'node' : link.form;
+      const ofNetwork = to.for_nodes ? 'node' : replaces ? 'replacement' : link.form;
       return {
         leadsTo: to.kind === 'network' ? ofNetwork : to.kind,
         title: to.title,

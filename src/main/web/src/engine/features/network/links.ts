@@ -53,6 +53,14 @@ export interface LinkParts extends FriendParts {
   readonly roster: Roster;
 }
 
+function kindOf({ replaces, for_nodes, group, admin, approval }: Partial<Invitation>): Link['leadsTo'] {
+  if (replaces) return 'replacement';
+  if (for_nodes) return 'node';
+  if (group) return 'group';
+  if (admin) return 'admin';
+  return approval ? 'poster' : 'people';
+}
+
 export class LinkActions implements Omit<Links, 'revoke'> {
   constructor(private readonly parts: LinkParts) {}
 
@@ -203,9 +211,10 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
   }
 
-  private made({ link, expires, uses, group, forNodes = false }: Plan): Link {
+  private made({ link, expires, uses, group, forNodes = false, replaces }: Plan): Link {
     const about = { address: link.address, maker: this.session.self, created: this.session.env.now(), expires, uses };
-    return this.show({ ...about, used: 0, for_nodes: forNodes, group: group ?? null, state: 'live', joined: [] });
+    const purpose = { for_nodes: forNodes, group: group ?? null, replaces };
+    return this.show({ ...about, ...purpose, used: 0, state: 'live', joined: [] });
   }
 
   list(chat?: ChatId): Promise<readonly Link[]> {
@@ -227,14 +236,13 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   }
 
   private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
-    const { address, maker, created, expires, uses, used, group, state, joined } = invitation;
+    const { address, maker, created, expires, uses, used, group, state, joined, approval } = invitation;
     const person = (one: Address) => this.parts.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
-    const { admin, approval } = invitation;
     const url = (approval ? this.posterAt(address, expires) : this.ownLink(invitation))?.url(publicUrlOf(this.session));
     return {
       id: address,
-      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : admin ? 'admin' : approval ? 'poster' : 'people',
+      leadsTo: kindOf(invitation),
       ...(group && { group: { id: group, title } }),
       ...(maker !== this.parts.network.roster?.root && { maker: person(maker) }),
       created,

@@ -14,11 +14,8 @@ import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
-import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
@@ -83,15 +80,15 @@ public final class InvitationsApi {
       return;
     }
     call.then(
-        inviters
-            .of(live.invitation())
-            .compose(inviter -> nodesFor(offer).map(inviter::andThen))
-            .compose(fields -> replacedBy(offer).map(fields::andThen)),
+        inviters.of(live.invitation()).compose(inviter -> nodesFor(offer).map(inviter::andThen)),
         fields -> {
           JsonWriter json = new JsonWriter(2_048).object();
           destination(json.name("network"), offer.network());
           destination(json.name("group"), offer.group());
           fields.accept(json);
+          if (isLive(offer.network())) {
+            replaces(json, offer.network().invitation());
+          }
           call.answer(200, json.end());
         });
   }
@@ -102,21 +99,11 @@ public final class InvitationsApi {
         : Future.succeededFuture(json -> {});
   }
 
-  /** Names the lost key whose owner the link is for, so that the owner's client makes a new one. */
-  private Future<Consumer<JsonWriter>> replacedBy(Offer offer) {
-    if (!isLive(offer.network())) {
-      return Future.succeededFuture(json -> {});
+  /** Names the lost key whose owner the link is for, so that no client treats it as ordinary. */
+  private static void replaces(JsonWriter json, Invitation link) {
+    if (link.replaces() != null) {
+      json.field("replaces", link.replaces());
     }
-    return reader
-        .record(Domain.MEMBERS, offer.network().invitation().op())
-        .map(add -> add instanceof MemberOp op ? GroupOp.of(op).replaces() : null)
-        .map(
-            old ->
-                json -> {
-                  if (old != null) {
-                    json.field("replaces", old);
-                  }
-                });
   }
 
   private static boolean isLive(Destination to) {
@@ -163,6 +150,7 @@ public final class InvitationsApi {
     limit(json.field("created", link.created()).name("expires"), link.expires());
     limit(json.name("uses"), link.uses()).field("used", link.used());
     json.field("for_nodes", link.forNodes()).field("admin", link.forAdmin());
+    replaces(json, link);
     json.field("approval", link.needsApproval()).name("group");
     (link.group() == null ? json.nullValue() : json.hex(link.group()))
         .field("state", link.state().toString());

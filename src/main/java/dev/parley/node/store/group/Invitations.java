@@ -217,6 +217,7 @@ public final class Invitations {
         add.forNodes(),
         op != null && op.terms().has(Term.ADMIN),
         op != null && op.terms().has(Term.APPROVAL),
+        op == null ? null : op.terms().address(Term.REPLACES),
         add.group(),
         status.state(),
         status.sinceMs(),

@@ -1,0 +1,39 @@
+/** A link that replaces an account hands out a member's identity, so it must never pass for an invitation. */
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { Node, privateNetwork } from './nodes.mjs';
+import { addressOf, browser, closeAll } from './people';
+import { codeOf, newcomer } from './private-network';
+import { until } from './wait.mjs';
+
+after(closeAll);
+
+const [{ firstLink, url: node }] = await privateNetwork(new Node('first'));
+const ada = await newcomer('Ada', { url: firstLink });
+await until(() => ada.network.value?.role === 'admin', 'that she is an admin');
+const admin = await ada.admin();
+const ben = addressOf(await newcomer('Ben', await ada.links.forNetwork()));
+
+test('a link that replaces an account is listed as its own kind, and can be revoked', async () => {
+  const liveLinks = async () => (await ada.links.list()).filter(({ state }) => state === 'live');
+  const made = await admin.replace(ben);
+  const listed = await liveLinks();
+
+  assert.deepEqual(
+    listed.map(({ leadsTo, url }) => ({ leadsTo, url })),
+    [{ leadsTo: 'replacement', url: made.url }],
+  );
+  assert.equal(made.leadsTo, 'replacement');
+
+  await ada.links.revoke(listed[0]!);
+  const remaining = await liveLinks();
+  assert.deepEqual(remaining, []);
+});
+
+test('a visitor without an account is told that the link replaces one', async () => {
+  const visitor = await browser(node);
+  const replacement = await visitor.joining.look(codeOf(await admin.replace(ben)));
+  const invitation = await visitor.joining.look(codeOf(await ada.links.forPerson()));
+
+  assert.deepEqual([replacement.leadsTo, invitation.leadsTo], ['replacement', 'person']);
+});
