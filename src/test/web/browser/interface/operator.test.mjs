@@ -161,6 +161,8 @@ test('the page polls the node every five seconds, and only while it is visible',
         Object.defineProperty(document, 'hidden', { configurable: true, value: now });
         document.dispatchEvent(new Event('visibilitychange'));
       }, hidden);
+    // Real time must not add polls.
+    await page.clock.pauseAt(Date.now() + 600_000);
     const first = await asked();
     await page.clock.runFor(11_000);
     const whileVisible = await asked();
