@@ -32,8 +32,7 @@ test('ticks say how far a message has come, and its info says more', async () =>
     await page.keyboard.press('Enter');
     const sent = messageWith(page, 'See you');
     await sent.getByRole('img', { name: 'Sent' }).waitFor();
-    const rising = await page.locator('[data-arrived]').count();
-    assert.equal(rising, 1, 'only the new message rises');
+    await expect(page.locator('[data-arrived]'), 'only the new message rises').toHaveCount(1);
     const deliver = state => page.evaluate(next => window.parley.deliver(window.parley.opened.value.id, next), state);
     await deliver({ state: 'waiting', offline: false });
     await sent.getByRole('img', { name: 'Sending…' }).waitFor();

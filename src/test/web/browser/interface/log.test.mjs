@@ -61,8 +61,7 @@ test('a group that opens offers no earlier messages while it loads, and its mess
     });
     assert.doesNotMatch(whileLoading, /Show earlier/);
     await page.locator('.message', { hasText: 'Right.' }).waitFor();
-    const rising = await page.locator('[data-arrived]').count();
-    assert.equal(rising, 0);
+    await expect(page.locator('[data-arrived]')).toHaveCount(0);
   }));
 
 test('a long text is cut, opens where the user is reading, and stays bounded', () =>
