@@ -3,8 +3,12 @@ import { join } from 'node:path';
 import { afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 import { program } from '../runner/programs.mjs';
+import { stopHooks } from '../runner/stop-hooks.mjs';
 import { withSourceLines } from '../source-lines.mjs';
 import { WAIT_MS } from '../wait.mjs';
+
+/** The commands for pictures and benchmarks have no such directory. */
+const REPORTS = process.env.TEST_REPORTS;
 
 // No page uses WebGL, and to emulate a GPU takes CPU time. The fake microphone beeps. The headless shell
 // cannot ask for it, whatever permissions a page has.
@@ -20,6 +24,8 @@ const CHROMIUM = ['chromium', 'chromium-browser', 'google-chrome'];
 const optionsFor = (names, flags = []) => ({
   executablePath: process.env.CHROMIUM ?? program(...names),
   args: [...args, ...flags],
+  // Playwright would close the browser before the traces are saved.
+  handleSIGTERM: !REPORTS,
 });
 
 /** The headless shell takes half the CPU of the `full` browser, but has no notifications. */
@@ -37,16 +43,36 @@ export const PHONE = { width: 360, height: 740 };
 /** Axe takes a minute of CPU time for all screens in all looks, so each build tries only some. */
 export const ALL_LOOKS = Boolean(process.env.PARLEY_ALL_LOOKS);
 
-const contexts = new Set();
+/** A trace has the actions and the console. DOM snapshots and requests cost about 40% more CPU time. */
+const TRACE_DOM = Boolean(process.env.PARLEY_TRACE_DOM);
 
-// A failed test leaves pictures of its pages. The commands for pictures and benchmarks have no such directory.
-if (process.env.TEST_REPORTS) {
-  afterEach(async ({ passed }) => {
-    if (passed) return;
-    const pages = [...contexts].flatMap(context => context.pages());
-    const pathOf = i => join(process.env.TEST_REPORTS, `page-${i + 1}.png`);
-    await Promise.allSettled(pages.map((page, i) => page.screenshot({ path: pathOf(i), timeout: 5_000 })));
-  });
+const contexts = new Set();
+let saving;
+
+/** Saves a screenshot of each open page and the trace of each context, once. Whatever cannot be saved is left out. */
+function saveReports() {
+  const pages = [...contexts].flatMap(context => context.pages());
+  saving ??= Promise.allSettled([
+    ...pages.map((page, i) => page.screenshot({ path: join(REPORTS, `page-${i + 1}.png`), timeout: 5_000 })),
+    ...[...contexts].map((context, i) => context.tracing.stop({ path: join(REPORTS, `trace-${i + 1}.zip`) })),
+  ]);
+  return saving;
+}
+
+if (REPORTS) {
+  afterEach(({ passed }) => (passed ? saving : saveReports()));
+  process.on('uncaughtExceptionMonitor', () => void saveReports());
+  stopHooks.push(saveReports);
+}
+
+async function startTrace(context) {
+  await context.tracing.start({ snapshots: TRACE_DOM });
+  // A test keeps running after a page error, and must not close a context whose trace is being saved.
+  const close = context.close.bind(context);
+  context.close = async () => {
+    await saving;
+    await close();
+  };
 }
 
 /** Throws outside of any promise, so that the test fails at once, whatever it waits for. */
@@ -65,12 +91,13 @@ function failOnErrors(context, expected) {
 
 /**
  * Opens an address in a profile of its own. An error in any of its tabs or in the service worker fails the test, unless
- * it matches `expectedErrors`. What the page's policy forbids is such an error too.
+ * it matches `expectedErrors`. What the page's policy forbids is such an error too. A test that measures cost sets
+ * `trace` to false.
  */
 export async function open(
   browser,
   address,
-  { phone = false, night = false, locale = 'en-GB', expectedErrors, ...more } = {},
+  { phone = false, night = false, locale = 'en-GB', expectedErrors, trace = true, ...more } = {},
 ) {
   const context = await browser.newContext({
     viewport: phone ? PHONE : DESKTOP,
@@ -83,6 +110,7 @@ export async function open(
   contexts.add(context.on('close', () => contexts.delete(context)));
   context.setDefaultTimeout(WAIT_MS);
   failOnErrors(context, expectedErrors);
+  if (REPORTS && trace) await startTrace(context);
   const page = await context.newPage();
   await page.goto(address);
   return page;

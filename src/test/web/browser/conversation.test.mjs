@@ -288,7 +288,7 @@ test('the code that the node prints makes an operator, and only one', async () =
 });
 
 test('the first visit stays within its budget of bytes and requests', async () => {
-  const page = await openPage(browser, 'about:blank');
+  const page = await openPage(browser, 'about:blank', { trace: false });
   const network = await page.context().newCDPSession(page);
   await network.send('Network.enable');
   const types = new Map();

@@ -81,7 +81,7 @@ test(`${MEMBERS} people join by a link`, async () => {
   await ada.chat('send', group, 'Welcome');
   const link = await ada.chat('group', 'link', group, '--uses', String(2 * MEMBERS));
   await joinAll(link, MEMBERS - 2);
-  ben = await openPage(browser, link);
+  ben = await openPage(browser, link, { trace: false });
   ben.setDefaultTimeout(sizeOf(1, 5) * 60_000);
   ben.on('request', request => requests.push(request));
   await ben.evaluate(watchCost);

@@ -12,7 +12,7 @@ const LARGEST_SHARE = sizeOf(Infinity, 0.1);
 test('the first result takes a tenth of the CPU of reading all messages, also if it is the oldest', async t => {
   const [server, browser] = await Promise.all([serveSample('search-cost.ts'), launch()]);
   t.after(() => browser.close().then(server.close));
-  const page = await open(browser, server.address, { expectedErrors: /404/ });
+  const page = await open(browser, server.address, { expectedErrors: /404/, trace: false });
   await page.evaluate(count => window.fill(count), MESSAGES);
   await page.reload();
   await page.evaluate(() => window.start());

@@ -2,6 +2,7 @@
 import { beforeEach } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { send, sendFailure } from './reporter.mjs';
+import { stopHooks } from './stop-hooks.mjs';
 
 const loaded = import(pathToFileURL(process.argv[2]).href);
 
@@ -16,4 +17,4 @@ process.on('uncaughtExceptionMonitor', error => sendFailure(error));
 process.on('unhandledRejection', error => sendFailure(error));
 
 // The listeners for "exit" stop the browsers.
-process.on('SIGTERM', () => process.exit(1));
+process.on('SIGTERM', () => void Promise.allSettled(stopHooks.map(hook => hook())).then(() => process.exit(1)));

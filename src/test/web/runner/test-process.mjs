@@ -8,8 +8,8 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { REPORTS } from './build.mjs';
 
-/** The time that a process gets to clean up, or to print its stack after SIGINT. */
-const GRACE_MS = 3_000;
+/** The time that a process gets to save its traces after SIGTERM, or to print its stack after SIGINT. */
+const GRACE_MS = { SIGTERM: 30_000, SIGINT: 3_000 };
 
 const ARGUMENTS = [
   '--enable-source-maps',
@@ -67,7 +67,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
       child.kill('SIGKILL');
       // A process that has left the group may keep the pipes open.
       child.stdio.forEach(pipe => pipe?.destroy());
-    }, GRACE_MS).unref();
+    }, GRACE_MS[signal]).unref();
   }
 
   const timer = setTimeout(() => {
@@ -112,7 +112,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   if (result.passed + result.skipped === 0) fail('the file has no test');
   print(
     result.failure
-      ? `FAILED; any logs and pictures are in ${reports}, and nodes.log beside it`
+      ? `FAILED; any logs, pictures and traces are in ${reports}, and nodes.log beside it`
       : `done in ${seconds(performance.now() - began)}`,
   );
   return result;

@@ -1,9 +1,10 @@
 // However a test file goes wrong, it ends, and its failure has a name.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { REPORTS } from './build.mjs';
 import { runFile } from './test-process.mjs';
 
 const TIMEOUT_MS = 60_000;
@@ -73,6 +74,28 @@ test('an exception in any tab of a browser fails the file', async context => {
   if (skipped) context.skip();
   else assert.match(failure, /^a: Error: the page reported: .*boom/);
 });
+
+const PAGE_ERROR = `await page.evaluate(() => console.error('boom'));`;
+const BROWSER_FAILURES = {
+  'a failed browser test': `throw new Error('boom');`,
+  'a page error while the test waits': `${PAGE_ERROR} await ${FOR_EVER};`,
+  'a page error just before the test closes its page': `${PAGE_ERROR} await page.context().close();`,
+};
+
+for (const [name, code] of Object.entries(BROWSER_FAILURES))
+  test(`${name} leaves a trace`, async context => {
+    const { failure, skipped } = await run(
+      context,
+      `import { launch, open } from ${from('../browser/browser.mjs')};
+      const page = await open(await launch(), 'about:blank');
+      test('a', async () => { ${code} });`,
+    );
+    if (skipped) return context.skip();
+    assert.match(failure, /^a: .*boom/);
+    const zip = readFileSync(join(REPORTS, 'runner/sample/trace-1.zip'));
+    assert.ok(zip.includes('trace.trace'));
+    assert.ok(zip.includes('PK\x05\x06'), 'the archive has its end record');
+  });
 
 test('a missing program skips the file, but fails it with CI=true', async context => {
   const code = `import { program } from ${from('programs.mjs')}; program('no-such-program');`;

@@ -4,7 +4,7 @@ import { chat } from '../screens/steps.mjs';
 import { visit } from './visit.mjs';
 
 test('a thousand conversations, and ten thousand messages in one, cost little', async () => {
-  await visit('', {}, async page => {
+  await visit('', { trace: false }, async page => {
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
     const cpu = async () => {
