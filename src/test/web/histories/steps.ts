@@ -1,0 +1,89 @@
+/** A history as plain data. Steps refer to devices, people, chats, texts and nodes by name. */
+type Check<T> = (value: unknown) => value is T;
+
+/** The fields of an object, each with the check of its value. */
+export type Schema = Readonly<Record<string, Check<unknown>>>;
+type Fields<S> = { readonly [Field in keyof S]: S[Field] extends Check<infer T> ? T : never };
+
+const name = (value: unknown): value is string => typeof value === 'string' && value !== '';
+const nameOrNull = (value: unknown): value is string | null => value === null || name(value);
+const names = (value: unknown): value is string[] => Array.isArray(value) && value.every(name);
+const word = (value: unknown): value is string => name(value) && /^\w+$/.test(value);
+const integer = (value: unknown): value is number => Number.isInteger(value);
+const count = (value: unknown): value is number => integer(value) && value >= 0;
+const oneOf =
+  <const T>(...allowed: T[]) =>
+  (value: unknown): value is T =>
+    allowed.includes(value as T);
+const flag = oneOf(true, false);
+const kind = oneOf('page', 'Java');
+const requests = oneOf('requests', 'writes', 'messages');
+
+/** The number of nodes, and the client on each founder's first device. `setUp` in `history.ts` adds their chats. */
+export const SETUP = { nodes: oneOf(1, 2, 3), Ada: kind, Ben: kind, Cem: kind, Dora: kind };
+
+/** The arguments of each action. `name` is the name of what the step creates. */
+export const ARGUMENTS = {
+  text: { device: name, chat: name, name: word },
+  file: { device: name, chat: name, name: word },
+  poll: { device: name, chat: name, name: word },
+  reply: { device: name, text: word, name: word },
+  edit: { device: name, text: word },
+  reaction: { device: name, text: word, undo: flag },
+  vote: { device: name, text: word, undo: flag },
+  pin: { device: name, text: word, undo: flag },
+  delete: { device: name, text: word },
+  timer: { device: name, chat: name },
+  rename: { device: name, chat: name },
+  add: { device: name, chat: name, person: name },
+  remove: { device: name, chat: name, person: name },
+  leave: { device: name, chat: name },
+  join: { device: name, chat: name },
+  /** Joins by the link of `chat`, or by the link of the network if `chat` is null. */
+  newcomer: { name, kind, node: name, chat: nameOrNull, lostAnswers: count },
+  'removal from the network': { device: name, person: name },
+  /** The device is named "Ben's laptop" or "Ben's Java laptop". */
+  'another device': { person: name, kind, node: name },
+  /** The device picks `members` from its group `from`. */
+  'new group': { device: name, name, from: name, members: names, hasHistory: flag },
+
+  offline: { device: name },
+  killed: { device: name },
+  'killed while it stores': { device: name, atWrite: count },
+  'killed before an answer': { device: name, to: requests },
+  'lost answers': { device: name, to: requests, count },
+  'bad gateway': { device: name, count },
+  'wrong clock': { device: name, seconds: integer },
+  restart: { device: name },
+  'open tab': { device: name },
+  'close tab': { device: name },
+  recovery: { device: name },
+  'time passes': { seconds: count },
+
+  backup: { node: name },
+  restore: { node: name },
+  split: { node: name },
+  failover: { node: name },
+  'lost disk': { node: name },
+  reunion: { node: name },
+
+  /** Ends all faults and runs the oracle. The oracle also runs after the last step of every history. */
+  'end round': {},
+};
+
+/**
+ * The fields that every step may have. After the step, `wait` runs `Clock.quiet` or `World.settle`. Without `wait`, the
+ * next step begins while the devices are still working.
+ */
+export const OPTIONS = { wait: oneOf(undefined, 'quiet', 'settle') };
+
+export type Setup = Fields<typeof SETUP>;
+export type Action = keyof typeof ARGUMENTS;
+export type Step<A extends Action = Action> = {
+  [One in A]: { readonly action: One } & Fields<(typeof ARGUMENTS)[One]> & Partial<Fields<typeof OPTIONS>>;
+}[A];
+
+export interface History {
+  readonly setup: Setup;
+  readonly steps: readonly Step[];
+}
