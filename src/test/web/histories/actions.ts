@@ -1,168 +1,178 @@
-/** What people do in a random history. A new feature adds a row here, its deed, and its check in `verdict.ts`. */
-import { sizeOf } from '../size.mjs';
-import { nameIn } from './app';
-import * as deeds from './deeds';
+/**
+ * Chooses what people do in a random history. A new feature adds a row here, in `steps.ts` and in `executor.ts`, and
+ * its check in `verdict.ts`.
+ */
 import { type Device, KINDS } from './device';
 import type { Dice, Table } from './dice';
 import type { Person, Room, Text } from './record';
-import { loseAnswer } from './wire';
+import type { Step } from './steps';
 import type { World } from './world';
 
-/** One step of a history. It does nothing if the world offers no occasion. */
-export type Step = (world: World, dice: Dice) => Promise<unknown>;
+/** Undefined if the world offers no occasion. */
+export type Choice = Step | Step[] | undefined;
+
+/**
+ * Chooses the next steps. It must not change the world, not even by opening a chat, since a replay would miss that.
+ * @param newText returns an unused name for a text
+ */
+export type Chooser = (world: World, dice: Dice, newText: () => string) => Choice;
 
 const NEWCOMERS = ['Eli', 'Fay', 'Gus'];
 const MAX_DEVICES = 7;
 const MAX_GROUPS = 4;
 
-const groupsIn = ({ record }: World): Room[] => record.rooms.filter(room => room.admin);
-
-/** The people whom nobody has tried to remove from the network. */
-const colleaguesIn = ({ record }: World): Person[] => record.people.filter(person => !person.removal);
-
 const reachableIn = ({ servers }: World) => servers.nodes.filter(node => servers.isReachable(node));
 
-/** A running device, and a chat in which it lets its user write. */
-export function pickWriter(world: World, dice: Dice): { device: Device; room: Room } | undefined {
-  const mayWrite = (device: Device, room: Room) =>
-    room.admin ? device.rowOf(room)?.role : world.record.wasIn(room, device.person);
-  const devices = world.devices.filter(device => device.isRunning && !device.person.isOut);
-  return dice.pick(
-    devices.flatMap(device =>
-      world.record.rooms.filter(room => mayWrite(device, room)).map(room => ({ device, room })),
-    ),
-  );
-}
+const textsIn = ({ record }: World, room: Room): Text[] =>
+  [...record.texts.values()].filter(text => text.room === room && !text.deletes.some(({ done }) => done));
 
-const inChat =
-  (act: (device: Device, room: Room, dice: Dice) => Promise<unknown>): Step =>
-  async (world, dice) => {
-    const { device, room } = pickWriter(world, dice) ?? {};
-    if (device && room) await act(device, room, dice);
+/** Chooses for a running device, and a chat in which it lets its user write. */
+export const inChat =
+  (choose: (device: Device, room: Room, dice: Dice, newText: () => string) => Choice): Chooser =>
+  (world, dice, newText) => {
+    const mayWrite = (device: Device, room: Room) =>
+      room.admin ? device.rowOf(room)?.role : world.record.wasIn(room, device.person);
+    const devices = world.devices.filter(device => device.isRunning && !device.person.isOut);
+    const writer = dice.pick(
+      devices.flatMap(device =>
+        world.record.rooms.filter(room => mayWrite(device, room)).map(room => ({ device, room })),
+      ),
+    );
+    return writer && choose(writer.device, writer.room, dice, newText);
   };
 
-/** Acts on one of the newest texts that a device shows. */
-const onText = (act: (device: Device, text: Text, dice: Dice) => Promise<unknown>, isOwn?: boolean): Step =>
-  inChat(async (device, room, dice) => {
-    const shown = (await deeds.enter(device, room))?.messages ?? [];
-    const names = shown.filter(({ own }) => own === (isOwn ?? own)).flatMap(message => nameIn(message) ?? []);
-    const name = dice.pick(names.slice(-6));
-    if (name) await act(device, device.world.record.texts.get(name)!, dice);
+const write = (action: 'text' | 'file' | 'poll'): Chooser =>
+  inChat((device, room, _, newText) => ({ action, device: device.name, chat: room.name, name: newText() }));
+
+/** Chooses for one of the newest texts of a chat. */
+const onText = (
+  choose: (names: { device: string; text: string }, dice: Dice, newText: () => string) => Choice,
+  isOwn?: boolean,
+): Chooser =>
+  inChat((device, room, dice, newText) => {
+    const fits = (text: Text) => isOwn === undefined || isOwn === (text.device.person === device.person);
+    const text = dice.pick(textsIn(device.world, room).filter(fits).slice(-6));
+    return text && choose({ device: device.name, text: text.name }, dice, newText);
   });
 
-/** Acts with a connected device of a group's admin. `members` are the others whom it shows there. */
+/** Chooses for a connected device of a group's admin. `members` are the others who are in the group by the record. */
 const asAdmin =
-  (act: (device: Device, room: Room, members: Person[], dice: Dice) => Promise<unknown> | undefined): Step =>
-  async (world, dice) => {
-    const room = dice.pick(groupsIn(world))!;
+  (choose: (device: Device, room: Room, members: Person[], dice: Dice) => Choice): Chooser =>
+  ({ record, groups, colleagues }, dice) => {
+    const room = dice.pick(groups)!;
     const device = dice.pick(room.admin!.devices.filter(one => one.isLive));
-    const chat = device && (await deeds.enter(device, room));
-    const isShown = ({ address }: Person) => chat!.members.includes(address);
-    if (chat)
-      await act(
-        device,
-        room,
-        colleaguesIn(world).filter(one => one !== room.admin && isShown(one)),
-        dice,
-      );
+    const isMember = (person: Person) =>
+      record.changesOf(room, person).findLast(({ done }) => done)?.isIn ?? record.wasIn(room, person);
+    const members = colleagues.filter(person => person !== room.admin && isMember(person));
+    return device && choose(device, room, members, dice);
   };
 
-/** Acts with a connected device of somebody who is not the admin of a group. */
+/** Chooses for a connected device of somebody who is not the admin of a group. */
 const asColleague =
-  (isMember: boolean, act: (device: Device, room: Room) => Promise<unknown>): Step =>
-  async (world, dice) => {
-    const room = dice.pick(groupsIn(world).filter(({ link, isListed }) => isMember || link || isListed))!;
-    const devices = colleaguesIn(world).flatMap(person => (person === room.admin ? [] : person.devices));
+  (action: 'leave' | 'join'): Chooser =>
+  (world, dice) => {
+    const isMember = action === 'leave';
+    const room = dice.pick(world.groups.filter(({ link, isListed }) => isMember || link || isListed))!;
+    const devices = world.colleagues.flatMap(person => (person === room.admin ? [] : person.devices));
     const device = dice.pick(devices.filter(one => one.isLive && Boolean(one.rowOf(room)?.role) === isMember));
-    if (device) await act(device, room);
+    return device && { action, device: device.name, chat: room.name };
   };
 
-export const ACTIONS: Table<Step> = {
-  text: [40, inChat((device, room) => deeds.write(device, room))],
+export const ACTIONS: Table<Chooser> = {
+  text: [40, write('text')],
   burst: [
     24,
-    inChat(async (device, room, dice) => {
-      for (let left = 3 + dice.below(sizeOf(8, 24)); left > 0; left--) await deeds.write(device, room);
+    inChat((device, room, dice, newText) => {
+      const names = Array.from({ length: 3 + dice.below(24) }, newText);
+      return names.map(name => ({ action: 'text', device: device.name, chat: room.name, name }));
     }),
   ],
-  file: [6, inChat((device, room) => deeds.write(device, room, { hasFile: true }))],
-  reply: [12, onText((device, replyTo) => deeds.write(device, replyTo.room, { replyTo }))],
-  edit: [14, onText(deeds.edit, true)],
-  reaction: [14, onText((device, text, dice) => deeds.react(device, text, dice.oneIn(3)))],
-  poll: [6, inChat((device, room) => deeds.write(device, room, { isPoll: true }))],
+  file: [6, write('file')],
+  reply: [12, onText((names, _, newText) => ({ action: 'reply', ...names, name: newText() }))],
+  edit: [14, onText(names => ({ action: 'edit', ...names }), true)],
+  reaction: [14, onText((names, dice) => ({ action: 'reaction', ...names, undo: dice.oneIn(3) }))],
+  poll: [6, write('poll')],
   vote: [
     20,
-    inChat(async (device, room, dice) => {
-      const polls = [...device.world.record.texts.values()].filter(text => text.isPoll && text.room === room);
+    inChat((device, room, dice) => {
+      const polls = textsIn(device.world, room).filter(text => text.isPoll);
       const poll = dice.pick(polls.slice(-2));
-      if (poll) await deeds.vote(device, poll, dice.oneIn(3));
+      return poll && { action: 'vote', device: device.name, text: poll.name, undo: dice.oneIn(3) };
     }),
   ],
-  delete: [8, onText(deeds.erase, true)],
-  "admin's delete": [10, onText(deeds.erase, false)],
-  timer: [
-    2,
-    inChat(async (device, room) => (room.admin ?? device.person) === device.person && deeds.switchTimer(device, room)),
-  ],
-  rename: [3, asAdmin((device, room) => deeds.rename(device, room))],
+  delete: [8, onText(names => ({ action: 'delete', ...names }), true)],
+  "admin's delete": [10, onText(names => ({ action: 'delete', ...names }), false)],
+  timer: [2, inChat((device, room) => ({ action: 'timer', device: device.name, chat: room.name }))],
+  rename: [3, asAdmin((device, room) => ({ action: 'rename', device: device.name, chat: room.name }))],
   pin: [
     6,
     asAdmin((device, room, _, dice) => {
-      const texts = [...device.world.record.texts.values()].filter(text => text.room === room);
-      const isPinned = !dice.oneIn(3);
-      const text = dice.pick(isPinned ? texts.slice(-6) : texts.filter(({ pins }) => pins.length > 0));
-      return text && deeds.pin(device, text, isPinned);
+      const texts = textsIn(device.world, room);
+      const undo = dice.oneIn(3);
+      const text = dice.pick(undo ? texts.filter(({ pins }) => pins.length > 0) : texts.slice(-6));
+      return text && { action: 'pin', device: device.name, text: text.name, undo };
     }),
   ],
   add: [
     6,
     asAdmin((device, room, members, dice) => {
-      const person = dice.pick(colleaguesIn(device.world).filter(one => one !== room.admin && !members.includes(one)));
-      return person && deeds.add(device, room, person);
+      const person = dice.pick(device.world.colleagues.filter(one => one !== room.admin && !members.includes(one)));
+      return person && { action: 'add', device: device.name, chat: room.name, person: person.name };
     }),
   ],
-  remove: [3, asAdmin((device, room, members, dice) => members[1] && deeds.remove(device, room, dice.pick(members)!))],
-  leave: [2, asColleague(true, deeds.leave)],
-  join: [3, asColleague(false, deeds.join)],
+  remove: [
+    3,
+    asAdmin((device, room, members, dice) => {
+      const person = dice.pick(members);
+      return person && { action: 'remove', device: device.name, chat: room.name, person: person.name };
+    }),
+  ],
+  leave: [2, asColleague('leave')],
+  join: [3, asColleague('join')],
   newcomer: [
     2,
-    async (world, dice) => {
+    (world, dice) => {
       const name = NEWCOMERS.find(one => !world.record.people.some(person => person.name === one));
-      // Only a link of the network's admin lets a stranger in.
-      const room = groupsIn(world).find(({ admin, link }) => link && admin === world.record.people[0]);
-      if (!name || world.devices.length >= MAX_DEVICES) return;
-      await deeds.newcomer(
-        world,
+      if (!name || world.devices.length >= MAX_DEVICES) return undefined;
+      return {
+        action: 'newcomer',
         name,
-        dice.pick(KINDS)!,
-        dice.pick(reachableIn(world))!,
-        dice.pick([room, undefined]),
-        device => device.trap(/^POST \/join|^PUT \/identity/, dice.below(3), loseAnswer),
-      );
+        kind: dice.pick(KINDS)!,
+        node: dice.pick(reachableIn(world))!.name,
+        chat: dice.pick([...world.groupsForNewcomers, undefined])?.name ?? null,
+        lostAnswers: dice.below(3),
+      };
     },
   ],
   'removal from the network': [
     1,
-    async (world, dice) => {
+    (world, dice) => {
       const device = dice.pick(world.record.people[0]!.devices.filter(one => one.isLive));
-      const people = colleaguesIn(world).filter(person => !groupsIn(world).some(({ admin }) => admin === person));
-      if (device && people.length > 1) await deeds.expel(device, dice.pick(people)!);
+      const person = dice.pick(world.nonAdmins);
+      return device && person && { action: 'removal from the network', device: device.name, person: person.name };
     },
   ],
   'another device': [
     1,
-    async (world, dice) => {
-      const person = dice.pick(colleaguesIn(world).filter(({ devices }) => devices.length < 2));
-      if (person && world.devices.length < MAX_DEVICES)
-        await deeds.anotherDevice(person.devices[0]!, dice.pick(KINDS)!, dice.pick(reachableIn(world))!);
+    (world, dice) => {
+      const person = dice.pick(world.colleagues.filter(({ devices }) => devices.length < 2));
+      if (!person || world.devices.length >= MAX_DEVICES) return undefined;
+      const node = dice.pick(reachableIn(world))!;
+      return { action: 'another device', person: person.name, kind: dice.pick(KINDS)!, node: node.name };
     },
   ],
   'new group': [
     1,
-    asAdmin((device, _, members, dice) =>
-      groupsIn(device.world).length < MAX_GROUPS
-        ? deeds.createGroup(device, 'Trip', members, dice.oneIn(2))
-        : undefined,
-    ),
+    asAdmin((device, room, members, dice) => {
+      if (device.world.groups.length >= MAX_GROUPS) return undefined;
+      return {
+        action: 'new group',
+        device: device.name,
+        name: 'Trip',
+        from: room.name,
+        members: members.map(({ name }) => name),
+        hasHistory: dice.oneIn(2),
+      };
+    }),
   ],
 };

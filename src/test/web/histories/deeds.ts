@@ -66,12 +66,12 @@ const messageIn = (chat: OpenChat | undefined, text: Text | undefined): Shown | 
 export async function write(
   device: Device,
   room: Room,
-  more: { replyTo?: Text; hasFile?: boolean; isPoll?: boolean } = {},
+  more: { name?: string; replyTo?: Text; hasFile?: boolean; isPoll?: boolean } = {},
 ) {
   const chat = await enter(device, room);
   if (!chat) return undefined;
   const { texts } = device.world.record;
-  const name = `t${texts.size + 1}`;
+  const name = more.name ?? `t${texts.size + 1}`;
   const original = messageIn(chat, more.replyTo);
   const quoted = original && chat.offers('reply', original.id) ? original : undefined;
   const poll = more.isPoll && { question: `${name} poll`, options: [...'abcdef'], several: true };
@@ -100,22 +100,25 @@ async function offered(device: Device, text: Text, change: 'edit' | 'react' | 'd
   return { chat, message, words: message.content.text, about: { room: text.room, text } };
 }
 
-export async function edit(device: Device, text: Text): Promise<void> {
+// The functions from `edit` to `rename` return false if the device does not offer the action.
+
+export async function edit(device: Device, text: Text): Promise<boolean> {
   const found = await offered(device, text, 'edit');
-  if (!found) return;
+  if (!found) return false;
   const { chat, message, words, about } = found;
   const value = `${text.name} edit ${text.edits.length + 1}`;
   const update = { ...deedIn(device, text.room, chat), value, replaces: words };
   text.edits.push(update);
   await attempt(update, `changes "${words}" to "${value}"`, about, () => chat.edit(message.id, value));
+  return true;
 }
 
 /** Reacts with an emoji that is new for this text, or takes the reaction back. */
-export async function react(device: Device, text: Text, takesBack = false): Promise<void> {
+export async function react(device: Device, text: Text, takesBack = false): Promise<boolean> {
   const { world, person } = device;
   const found = await offered(device, text, 'react');
   const fresh = emojiOf(world, person).find(emoji => !text.reactions.some(({ value }) => value === emoji));
-  if (!found || !fresh) return;
+  if (!found || !fresh) return false;
   const { chat, message, about } = found;
   const replaces = reactionIn(world, message, person);
   const update = { ...deedIn(device, text.room, chat), value: takesBack && replaces ? '' : fresh, replaces };
@@ -123,13 +126,14 @@ export async function react(device: Device, text: Text, takesBack = false): Prom
   await attempt(update, `sets the reaction to ${text.name} from "${replaces}" to "${update.value}"`, about, () =>
     chat.react(message.id, update.value),
   );
+  return true;
 }
 
 /** Votes for options that nobody has chosen together in this poll, or takes the vote back. */
-export async function vote(device: Device, poll: Text, takesBack = false): Promise<void> {
+export async function vote(device: Device, poll: Text, takesBack = false): Promise<boolean> {
   const found = await offered(device, poll, 'react');
   const fresh = optionsIn(poll.votes.length + 1);
-  if (!found || fresh.includes(6)) return;
+  if (!found || fresh.includes(6)) return false;
   const { chat, message, about } = found;
   const replaces = message.votes!.own.join();
   const options = takesBack && replaces ? [] : fresh;
@@ -138,43 +142,48 @@ export async function vote(device: Device, poll: Text, takesBack = false): Promi
   await attempt(update, `sets the vote in ${poll.name} from "${replaces}" to "${update.value}"`, about, () =>
     chat.vote(message.id, options),
   );
+  return true;
 }
 
-export async function erase(device: Device, text: Text): Promise<void> {
+export async function erase(device: Device, text: Text): Promise<boolean> {
   const found = await offered(device, text, 'delete');
-  if (!found) return;
+  if (!found) return false;
   const deed = deedIn(device, text.room, found.chat);
   text.deletes.push(deed);
   await attempt(deed, `deletes ${text.name}`, found.about, () => found.chat.delete(found.message.id));
+  return true;
 }
 
-export async function pin(device: Device, text: Text, isPinned: boolean): Promise<void> {
+export async function pin(device: Device, text: Text, isPinned: boolean): Promise<boolean> {
   const found = await offered(device, text, 'react');
-  if (!found || !isSent(found.message)) return;
+  if (!found || !isSent(found.message)) return false;
   const deed = { ...deedOf(device), isPinned };
   text.pins.push(deed);
   await attempt(deed, `${isPinned ? 'pins' : 'unpins'} ${text.name}`, found.about, () =>
     found.chat.pin(found.message.id, isPinned),
   );
+  return true;
 }
 
-export async function switchTimer(device: Device, room: Room): Promise<void> {
+export async function switchTimer(device: Device, room: Room): Promise<boolean> {
   const chat = await enter(device, room);
-  if (!chat) return;
+  if (!chat) return false;
   const seconds = chat.hasTimer ? 0 : TIMER_MS / 1_000;
   room.timerSince ??= device.world.clock.now();
   await attempt(deedOf(device), `sets the timer of ${room.name} to ${seconds} s`, { room }, () =>
     chat.setTimer(seconds),
   );
+  return true;
 }
 
-export async function rename(device: Device, room: Room): Promise<void> {
+export async function rename(device: Device, room: Room): Promise<boolean> {
   const chat = await enter(device, room);
-  if (!chat) return;
+  if (!chat) return false;
   const value = `${room.name} ${room.titles.length + 2}`;
   const update = { ...deedOf(device), value, replaces: chat.title };
   room.titles.push(update);
   await attempt(update, `renames ${room.name} to "${value}"`, { room }, app => app.rename(room.id, value));
+  return true;
 }
 
 function change(device: Device, room: Room, person: Person, isIn: boolean) {

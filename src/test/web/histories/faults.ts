@@ -1,123 +1,101 @@
-/** What goes wrong in a random history. A fault lasts until another row ends it, or until the round ends. */
-import type { Node } from '../nodes.mjs';
-import { pickWriter, type Step } from './actions';
-import { MINUTE, SECOND } from './clock';
-import { write } from './deeds';
+/** Chooses what goes wrong in a random history. A fault lasts until another row ends it, or until the round ends. */
+import { type Choice, type Chooser, inChat } from './actions';
 import type { Device } from './device';
 import type { Dice, Table } from './dice';
-import type { Servers } from './servers';
-import { badGateway, killBeforeAnswer, loseAnswer, MESSAGE, WRITE } from './wire';
+import type { Step } from './steps';
 
-const CLOCK_ERRORS = [-24 * 60 * MINUTE, -5 * MINUTE, -15 * SECOND, 15 * SECOND, 5 * MINUTE, 60 * MINUTE];
+const CLOCK_ERROR_SECONDS = [-24 * 3_600, -300, -15, 15, 300, 3_600];
 
-/** A fault of a running device. It returns what it has done, for the story. */
+/** Chooses a fault of a running device. */
 const ofDevice =
-  (fault: (device: Device, dice: Dice) => Promise<string> | string): Step =>
-  async (world, dice) => {
+  (choose: (device: Device, dice: Dice) => Choice): Chooser =>
+  (world, dice) => {
     const device = dice.pick(world.devices.filter(one => one.isRunning));
-    if (device) world.tell(`${device.name} ${await fault(device, dice)}`, { device });
+    return device && choose(device, dice);
   };
 
-export const DEVICE_FAULTS: Table<Step> = {
-  offline: [3, ofDevice(device => (device.setOnline(false), 'goes offline'))],
-  killed: [2, ofDevice(device => (device.kill(), 'is killed'))],
+export const DEVICE_FAULTS: Table<Chooser> = {
+  offline: [3, ofDevice(({ name }) => ({ action: 'offline', device: name }))],
+  killed: [2, ofDevice(({ name }) => ({ action: 'killed', device: name }))],
   'killed while it stores': [
     3,
-    ofDevice((device, dice) => `will be killed at its write number ${device.killAtWrite(1 + dice.below(20))}`),
+    ofDevice(({ name }, dice) => ({ action: 'killed while it stores', device: name, atWrite: 1 + dice.below(20) })),
   ],
   'killed before an answer': [
     2,
-    ofDevice(device => (device.trap(WRITE, 1, killBeforeAnswer), 'will be killed before the answer to its next write')),
+    ofDevice(({ name }) => ({ action: 'killed before an answer', device: name, to: 'writes' })),
   ],
   'lost answers': [
     4,
-    ofDevice((device, dice) => {
-      const [count, isAny] = [1 + dice.below(3), dice.oneIn(3)];
-      device.trap(isAny ? /./ : WRITE, count, loseAnswer);
-      return `will lose the answers to its next ${count} ${isAny ? 'requests' : 'writes'}`;
-    }),
+    ofDevice(({ name }, dice) => ({
+      action: 'lost answers',
+      device: name,
+      count: 1 + dice.below(3),
+      to: dice.oneIn(3) ? 'requests' : 'writes',
+    })),
   ],
-  'bad gateway': [
-    2,
-    ofDevice((device, dice) => {
-      const count = 1 + dice.below(5);
-      device.trap(/./, count, badGateway);
-      return `will get 502 for its next ${count} requests`;
-    }),
-  ],
+  'bad gateway': [2, ofDevice(({ name }, dice) => ({ action: 'bad gateway', device: name, count: 1 + dice.below(5) }))],
   'wrong clock': [
     2,
-    ofDevice(
-      (device, dice) => `has a clock that is off by ${device.setClockError(dice.pick(CLOCK_ERRORS)!) / SECOND} s`,
-    ),
+    ofDevice(({ name }, dice) => ({ action: 'wrong clock', device: name, seconds: dice.pick(CLOCK_ERROR_SECONDS)! })),
   ],
   'two tabs': [
     3,
-    ofDevice(async device => {
-      if (device.kind === 'Java') return (device.kill(), await device.start(), 'is killed, and starts again at once');
-      if (device.apps.length > 1) return (device.apps[0]!.kill(), 'loses its first tab');
-      await device.start();
-      return 'opens a second tab';
+    ofDevice(({ name, kind, apps }) => {
+      if (kind === 'Java') return { action: 'restart', device: name };
+      return { action: apps.length > 1 ? 'close tab' : 'open tab', device: name };
     }),
   ],
   recovery: [
     16,
-    async (world, dice) => {
+    (world, dice) => {
       const device = dice.pick(world.devices.filter(one => !one.isRunning || !one.isOnline || one.clockErrorMs));
-      if (!device) return;
-      world.tell(`${device.name} runs, is online and has the right time`, { device });
-      await device.recover();
+      return device && { action: 'recovery', device: device.name };
     },
   ],
   'time passes': [
     8,
-    async (world, dice) => {
-      const seconds = dice.oneIn(15) ? 2 * 3_600 : dice.pick([3, 12, 35])!;
-      await world.clock.quiet();
-      world.tell(`${seconds} s pass`);
-      await world.clock.skip(seconds * SECOND);
-    },
+    (_, dice) => ({ action: 'time passes', seconds: dice.oneIn(15) ? 2 * 3_600 : dice.pick([3, 12, 35])! }),
   ],
 };
 
 const ofNode =
-  (fault: (servers: Servers, node: Node) => Promise<unknown>): Step =>
-  ({ servers }, dice) =>
-    fault(servers, dice.pick(servers.nodes)!);
+  (action: 'backup' | 'restore' | 'split' | 'failover' | 'lost disk'): Chooser =>
+  ({ servers }, dice) => ({ action, node: dice.pick(servers.nodes)!.name });
 
-export const NODE_FAULTS: Table<Step> = {
-  backup: [1, ofNode((servers, node) => servers.backUp(node))],
-  restore: [2, ofNode((servers, node) => servers.restore(node))],
+export const NODE_FAULTS: Table<Chooser> = {
+  backup: [1, ofNode('backup')],
+  restore: [2, ofNode('restore')],
 };
 
-/** The first node never loses its disk, so the network outlives all faults. One node is always reachable. */
-export const NETWORK_FAULTS: Table<Step> = {
-  split: [5, ofNode((servers, node) => servers.isolate(node))],
-  failover: [3, ofNode(async (servers, node) => servers.canSpare(node) && servers.takeDown(node))],
-  'lost disk': [1, ofNode(async (servers, node) => node !== servers.nodes[0] && servers.loseDisk(node))],
+export const NETWORK_FAULTS: Table<Chooser> = {
+  split: [5, ofNode('split')],
+  failover: [3, ofNode('failover')],
+  'lost disk': [1, ofNode('lost disk')],
   reunion: [
     6,
-    async ({ servers }, dice) => servers.isolated.size > 0 && servers.bringBack(dice.pick([...servers.isolated])!),
+    ({ servers }, dice) => {
+      const node = dice.pick([...servers.isolated]);
+      return node && { action: 'reunion', node: node.name };
+    },
   ],
   'a node takes a text away unanswered': [
     3,
-    async (world, dice) => {
-      const { servers, clock } = world;
-      const { device, room } = pickWriter(world, dice) ?? {};
-      if (!device?.isLive || !room || !servers.canSpare(device.node)) return;
-      const { node } = device;
-      await servers.isolate(node);
-      world.tell(`${device.name} will be killed before the answer to its next message`, { device });
-      device.trap(MESSAGE, 1, killBeforeAnswer);
-      await write(device, room);
-      await clock.quiet();
-      await servers.takeDown(node);
+    inChat((device, room, dice, newText) => {
+      if (!device.isLive || !device.world.servers.canSpare(device.node)) return undefined;
+      const steps: Step[] = [
+        { action: 'split', node: device.node.name },
+        { action: 'killed before an answer', device: device.name, to: 'messages' },
+        { action: 'text', device: device.name, chat: room.name, name: newText(), wait: 'quiet' },
+        { action: 'failover', node: device.node.name },
+      ];
       // It is sent again when it is too old, or at once if the members change meanwhile.
-      if (dice.oneIn(3)) return;
-      await clock.skip(35 * SECOND);
-      world.tell(`35 s pass, and ${device.name} starts again`, { device });
-      await device.recover();
-      await clock.quiet();
-    },
+      if (dice.oneIn(3)) return steps;
+      return [
+        ...steps,
+        { action: 'time passes', seconds: 35 },
+        { action: 'recovery', device: device.name, wait: 'quiet' },
+      ];
+    }),
   ],
 };

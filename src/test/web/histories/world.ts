@@ -2,7 +2,7 @@
 import { Clock, SECOND } from './clock';
 import type { Device } from './device';
 import { Jvm } from './jvm';
-import { Chronicle, type Moment, type Room, type Text } from './record';
+import { Chronicle, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Filter } from './wire';
 
@@ -40,6 +40,25 @@ export class World {
 
   get devices(): Device[] {
     return this.record.people.flatMap(person => person.devices);
+  }
+
+  /** The people whom nobody has tried to remove from the network. */
+  get colleagues(): Person[] {
+    return this.record.people.filter(person => !person.removal);
+  }
+
+  /** The colleagues who are not the admin of any group. */
+  get nonAdmins(): Person[] {
+    return this.colleagues.filter(person => !this.groups.some(({ admin }) => admin === person));
+  }
+
+  get groups(): Room[] {
+    return this.record.rooms.filter(room => room.admin);
+  }
+
+  /** Only a link of the network's admin lets a stranger in. */
+  get groupsForNewcomers(): Room[] {
+    return this.groups.filter(({ admin, link }) => link && admin === this.record.people[0]);
   }
 
   get moment(): Moment {

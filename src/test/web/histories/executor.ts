@@ -1,0 +1,259 @@
+/**
+ * Executes the steps of random and of replayed histories. Every precondition that the oracle relies on is checked here,
+ * so any subsequence of a history is a valid history.
+ */
+import type { Node } from '../nodes.mjs';
+import { nameIn } from './app';
+import { SECOND } from './clock';
+import * as deeds from './deeds';
+import type { Device } from './device';
+import { endRound } from './judge';
+import type { Person, Room, Text } from './record';
+import type { Action, Step } from './steps';
+import { badGateway, killBeforeAnswer, loseAnswer, MESSAGE, WRITE } from './wire';
+import type { World } from './world';
+
+const REQUESTS = { requests: /./, writes: WRITE, messages: MESSAGE };
+
+class Skipped extends Error {}
+
+/** Returns false if the step was skipped, because its subject does not exist or its precondition does not hold. */
+export async function execute<A extends Action>(world: World, step: Step<A>): Promise<boolean> {
+  let wasExecuted = true;
+  try {
+    await EXECUTORS[step.action](world, step);
+  } catch (error) {
+    if (!(error instanceof Skipped)) throw error;
+    world.trace(`skipped ${JSON.stringify(step)}`);
+    wasExecuted = false;
+  }
+  if (step.wait === 'quiet') await world.clock.quiet();
+  if (step.wait === 'settle') await world.settle();
+  return wasExecuted;
+}
+
+function skipUnless(condition: unknown): asserts condition {
+  if (!condition) throw new Skipped();
+}
+
+function named<T extends { name: string }>(items: Iterable<T>, name: string): T {
+  const item = [...items].find(one => one.name === name);
+  skipUnless(item);
+  return item;
+}
+
+const roomOf = ({ record }: World, step: { chat: string }): Room => named(record.rooms, step.chat);
+const textOf = ({ record }: World, step: { text: string }): Text => named(record.texts.values(), step.text);
+const nodeOf = ({ servers }: World, step: { node: string }): Node => named(servers.nodes, step.node);
+
+function runningDevice(world: World, step: { device: string }): Device {
+  const device = named(world.devices, step.device);
+  skipUnless(device.isRunning);
+  return device;
+}
+
+function writer(world: World, step: { device: string }): Device {
+  const device = runningDevice(world, step);
+  skipUnless(!device.person.isOut);
+  return device;
+}
+
+/** Opens a group on a connected device of its admin. `members` are the other colleagues whom the device shows there. */
+async function asAdmin(world: World, step: { device: string }, room: Room) {
+  const device = runningDevice(world, step);
+  skipUnless(device.isLive && device.person === room.admin);
+  const chat = await deeds.enter(device, room);
+  skipUnless(chat);
+  const isOtherMember = (person: Person) => person !== room.admin && chat.members.includes(person.address);
+  return { device, room, members: world.colleagues.filter(isOtherMember) };
+}
+
+/** Returns a group, and a connected device of a colleague who is not its admin. */
+function asColleague(world: World, step: { device: string; chat: string }) {
+  const device = runningDevice(world, step);
+  const room = roomOf(world, step);
+  skipUnless(device.isLive && !device.person.removal && room.admin && room.admin !== device.person);
+  return { device, room, isMember: Boolean(device.rowOf(room)?.role) };
+}
+
+async function write(world: World, step: Step<'text' | 'file' | 'poll'>): Promise<void> {
+  skipUnless(!world.record.texts.has(step.name));
+  const options = { name: step.name, hasFile: step.action === 'file', isPoll: step.action === 'poll' };
+  skipUnless(await deeds.write(writer(world, step), roomOf(world, step), options));
+}
+
+const tell = (device: Device, what: string) => device.world.tell(`${device.name} ${what}`, { device });
+
+const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void> | void } = {
+  text: write,
+  file: write,
+  poll: write,
+  async reply(world, step) {
+    skipUnless(!world.record.texts.has(step.name));
+    const device = writer(world, step);
+    const replyTo = textOf(world, step);
+    const chat = await deeds.enter(device, replyTo.room);
+    skipUnless(chat?.messages.some(message => nameIn(message) === replyTo.name));
+    skipUnless(await deeds.write(device, replyTo.room, { name: step.name, replyTo }));
+  },
+  async edit(world, step) {
+    skipUnless(await deeds.edit(writer(world, step), textOf(world, step)));
+  },
+  async reaction(world, step) {
+    skipUnless(await deeds.react(writer(world, step), textOf(world, step), step.undo));
+  },
+  async vote(world, step) {
+    const poll = textOf(world, step);
+    skipUnless(poll.isPoll);
+    skipUnless(await deeds.vote(writer(world, step), poll, step.undo));
+  },
+  async pin(world, step) {
+    const text = textOf(world, step);
+    skipUnless(!step.undo || text.pins.length > 0);
+    const { device } = await asAdmin(world, step, text.room);
+    skipUnless(await deeds.pin(device, text, !step.undo));
+  },
+  async delete(world, step) {
+    skipUnless(await deeds.erase(writer(world, step), textOf(world, step)));
+  },
+  async timer(world, step) {
+    const device = writer(world, step);
+    const room = roomOf(world, step);
+    skipUnless(!room.admin || room.admin === device.person);
+    skipUnless(await deeds.switchTimer(device, room));
+  },
+  async rename(world, step) {
+    const { device, room } = await asAdmin(world, step, roomOf(world, step));
+    skipUnless(await deeds.rename(device, room));
+  },
+  async add(world, step) {
+    const person = named(world.colleagues, step.person);
+    const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
+    skipUnless(person !== room.admin && !members.includes(person));
+    await deeds.add(device, room, person);
+  },
+  async remove(world, step) {
+    const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
+    skipUnless(members.length > 1);
+    await deeds.remove(device, room, named(members, step.person));
+  },
+  async leave(world, step) {
+    const { device, room, isMember } = asColleague(world, step);
+    skipUnless(isMember);
+    await deeds.leave(device, room);
+  },
+  async join(world, step) {
+    const { device, room, isMember } = asColleague(world, step);
+    skipUnless(!isMember && (room.link || room.isListed));
+    await deeds.join(device, room);
+  },
+  async newcomer(world, step) {
+    const node = nodeOf(world, step);
+    const room = step.chat === null ? undefined : named(world.groupsForNewcomers, step.chat);
+    skipUnless(world.servers.isReachable(node) && !world.record.people.some(({ name }) => name === step.name));
+    await deeds.newcomer(world, step.name, step.kind, node, room, device =>
+      device.trap(/^POST \/join|^PUT \/identity/, step.lostAnswers, loseAnswer),
+    );
+  },
+  async 'removal from the network'(world, step) {
+    const device = runningDevice(world, step);
+    skipUnless(device.isLive && device.person === world.record.people[0] && world.nonAdmins.length > 1);
+    await deeds.expel(device, named(world.nonAdmins, step.person));
+  },
+  async 'another device'(world, step) {
+    const { devices } = named(world.colleagues, step.person);
+    const node = nodeOf(world, step);
+    skipUnless(devices.length === 1 && world.servers.isReachable(node));
+    await deeds.anotherDevice(devices[0]!, step.kind, node);
+  },
+  async 'new group'(world, step) {
+    skipUnless(!world.record.rooms.some(({ name }) => name === step.name));
+    const { device, members } = await asAdmin(world, step, named(world.groups, step.from));
+    const others = step.members.map(name => named(members, name));
+    await deeds.createGroup(device, step.name, others, step.hasHistory);
+  },
+
+  offline(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, 'goes offline');
+    device.setOnline(false);
+  },
+  killed(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, 'is killed');
+    device.kill();
+  },
+  'killed while it stores'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, `will be killed at its write number ${step.atWrite}`);
+    device.killAtWrite(step.atWrite);
+  },
+  'killed before an answer'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, `will be killed before the answer to the next of its ${step.to}`);
+    device.trap(REQUESTS[step.to], 1, killBeforeAnswer);
+  },
+  'lost answers'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, `will lose the answers to its next ${step.count} ${step.to}`);
+    device.trap(REQUESTS[step.to], step.count, loseAnswer);
+  },
+  'bad gateway'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, `will get 502 for its next ${step.count} requests`);
+    device.trap(REQUESTS.requests, step.count, badGateway);
+  },
+  'wrong clock'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, `has a clock that is off by ${step.seconds} s`);
+    device.setClockError(step.seconds * SECOND);
+  },
+  async restart(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, 'is killed, and starts again at once');
+    device.kill();
+    await device.start();
+  },
+  async 'open tab'(world, step) {
+    const device = runningDevice(world, step);
+    skipUnless(device.kind === 'page' && device.apps.length === 1);
+    tell(device, 'opens a second tab');
+    await device.start();
+  },
+  'close tab'(world, step) {
+    const device = runningDevice(world, step);
+    skipUnless(device.apps.length > 1);
+    tell(device, 'loses its first tab');
+    device.apps[0]!.kill();
+  },
+  async recovery(world, step) {
+    const device = named(world.devices, step.device);
+    tell(device, 'runs, is online and has the right time');
+    await device.recover();
+  },
+  async 'time passes'(world, { seconds }) {
+    await world.clock.quiet();
+    world.tell(`${seconds} s pass`);
+    await world.clock.skip(seconds * SECOND);
+  },
+
+  backup: (world, step) => world.servers.backUp(nodeOf(world, step)),
+  restore: (world, step) => world.servers.restore(nodeOf(world, step)),
+  split: (world, step) => world.servers.isolate(nodeOf(world, step)),
+  async failover(world, step) {
+    const node = nodeOf(world, step);
+    skipUnless(world.servers.canSpare(node));
+    await world.servers.takeDown(node);
+  },
+  async 'lost disk'(world, step) {
+    const node = nodeOf(world, step);
+    // The first node never loses its disk, so the network outlives all faults.
+    skipUnless(node !== world.servers.nodes[0]);
+    await world.servers.loseDisk(node);
+  },
+  async reunion(world, step) {
+    await world.servers.bringBack(named(world.servers.isolated, step.node));
+  },
+
+  'end round': endRound,
+};
