@@ -163,6 +163,8 @@ final class NetworkAnswers {
                         address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
             .toList(),
         objects(json, "peers").stream()
+            // A peer without an address has another type of key, so its id is no NodeId.
+            .filter(item -> item.getValue("address") != null)
             .map(
                 item ->
                     new StorageUsage.Peer(

@@ -1,16 +1,21 @@
 package dev.parley.node.peers;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.replication.intake.PeerBytes;
 import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.sync.Sync;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Remembers when peers were last connected, and when they last had the same records. For the host's
@@ -29,6 +34,9 @@ final class LastSeenPeers implements PeerListener {
 
   private final Map<PeerId, Long> equalAt = new BoundedMap<>(MAX_PEERS);
 
+  /** The connected peers that speak the sync protocol. */
+  private final Set<PeerId> syncing = new HashSet<>();
+
   LastSeenPeers(Host host, RecordVerifier verifier) {
     this.host = host;
     this.verifier = verifier;
@@ -36,8 +44,18 @@ final class LastSeenPeers implements PeerListener {
   }
 
   @Override
+  public void identified(Connection connection, PeerInfo info) {
+    if (Sync.isSupportedBy(info)) {
+      syncing.add(connection.remotePeer());
+    }
+  }
+
+  /** Skips peers that exchange no records, such as the throwaway identity of an AutoNAT dial. */
+  @Override
   public void disconnected(PeerId peer) {
-    leftAt.put(peer, verifier.nowMs());
+    if (syncing.remove(peer) || verifier.peerBytes().contains(peer.toString())) {
+      leftAt.put(peer, verifier.nowMs());
+    }
   }
 
   /** Adds what was known before the start. */

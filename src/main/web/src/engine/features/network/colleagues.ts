@@ -26,7 +26,11 @@ const MAX_GROUPS_ASKED = 16;
 export interface WireStorage {
   readonly strangers: number;
   readonly authors: readonly { readonly address: Address; readonly bytes: number }[];
-  readonly peers: readonly { readonly address: Address; readonly bytes: number; readonly stranger_bytes: number }[];
+  readonly peers: readonly {
+    readonly address: Address | null;
+    readonly bytes: number;
+    readonly stranger_bytes: number;
+  }[];
 }
 
 /** The bytes of each author. It is as fresh as the listing that it belongs to. */

@@ -14,6 +14,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
@@ -22,7 +23,7 @@ import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -133,16 +134,17 @@ public final class StorageApi {
   }
 
   private static void peer(JsonWriter json, NetworkState.Contact peer) {
-    json.object().field("peer_id", peer.id()).field("address", addressOf(peer));
+    json.object().field("peer_id", peer.id()).name("address");
+    addressOf(peer).ifPresentOrElse(json::address, json::nullValue);
     json.field("bytes", peer.bytes()).field("stranger_bytes", peer.strangerBytes()).end();
   }
 
-  /** Null if the peer's key is not of secp256k1. */
-  private static String addressOf(NetworkState.Contact peer) {
+  /** Empty if the peer's key is not of secp256k1. */
+  private static Optional<Address> addressOf(NetworkState.Contact peer) {
     try {
-      return Objects.toString(Signatures.addressOf(NodeId.parse(peer.id())), null);
+      return Optional.ofNullable(Signatures.addressOf(NodeId.parse(peer.id())));
     } catch (Malformed otherKindOfKey) {
-      return null;
+      return Optional.empty();
     }
   }
 }

@@ -105,6 +105,11 @@ public final class PeerBytes {
     }
   }
 
+  /** Whether a peer has brought any new record. */
+  public boolean contains(String peer) {
+    return days.containsKey(peer);
+  }
+
   /** The sums of the last 24 hours, by peer id. */
   public Map<String, Total> lastDay() {
     long hour = hour();

@@ -101,11 +101,15 @@ public final class Sync implements PeerListener {
     penalties.add(peer, forgedRecords);
   }
 
+  /** Whether a peer speaks a version of the sync protocol. */
+  public static boolean isSupportedBy(PeerInfo info) {
+    return info.speaks(SyncProtocol.RANGES) || info.speaks(SyncProtocol.TREES);
+  }
+
   @Override
   public void identified(Connection connection, PeerInfo info) {
-    boolean supported = info.speaks(SyncProtocol.RANGES) || info.speaks(SyncProtocol.TREES);
     PeerId id = connection.remotePeer();
-    if (supported && !peers.containsKey(id)) {
+    if (isSupportedBy(info) && !peers.containsKey(id)) {
       PeerSync peer =
           new PeerSync(
               id,
