@@ -89,10 +89,14 @@ public final class TestStore implements AutoCloseable {
   }
 
   public TestStore(StoreOptions options, long startMs) {
+    this(Database.open(options, Column.LAYOUT), startMs);
+  }
+
+  TestStore(Database database, long startMs) {
     nowMs = startMs;
-    this.options = options;
+    this.database = database;
+    options = database.options();
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
-    database = Database.open(options, Column.LAYOUT);
     ArrivalLog.begin(database);
     index = SyncIndex.open(database);
     trees = index.trees();

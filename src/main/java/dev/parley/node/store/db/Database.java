@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
@@ -36,6 +37,8 @@ public final class Database implements AutoCloseable {
   static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.US_ASCII);
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+
+  private static final Consumer<DBOptions> UNCHANGED = db -> {};
 
   private final DatabaseSettings settings;
 
@@ -71,10 +74,10 @@ public final class Database implements AutoCloseable {
 
   /**
    * @param recovery the logs of the last process; null to read only
-   * @param holdsTables whether all tables stay open, so that they are readable after a deletion
+   * @param adjust changes RocksDB's options before the database is opened
    */
   private Database(
-      StoreOptions options, DatabaseLayout layout, LogRecovery recovery, boolean holdsTables)
+      StoreOptions options, DatabaseLayout layout, LogRecovery recovery, Consumer<DBOptions> adjust)
       throws RocksDBException {
     this.options = options;
     this.layout = layout;
@@ -89,9 +92,7 @@ public final class Database implements AutoCloseable {
     write = settings.own(new WriteOptions().setNoSlowdown(true));
     List<ColumnFamilyDescriptor> columns = settings.columns(layout, damage.columns());
     DBOptions database = settings.database();
-    if (holdsTables) {
-      database.setMaxOpenFiles(-1);
-    }
+    adjust.accept(database);
     String path = directory.toString();
     try {
       rocks =
@@ -110,6 +111,12 @@ public final class Database implements AutoCloseable {
    * before RocksDB deletes files.
    */
   public static Database open(StoreOptions options, DatabaseLayout layout) {
+    return open(options, layout, UNCHANGED);
+  }
+
+  /** Opens or creates a database with adjusted RocksDB options, such as statistics for a test. */
+  public static Database open(
+      StoreOptions options, DatabaseLayout layout, Consumer<DBOptions> adjust) {
     RocksLibrary.load(options.directory());
     Path directory = options.directory();
     Upgrade upgrade = new Upgrade(options, layout);
@@ -137,7 +144,7 @@ public final class Database implements AutoCloseable {
     if (HighWaterMark.exists(directory)) {
       check.requireAllTables(recovery.acknowledged().sequence());
     }
-    Database database = checked(options, layout, recovery, false);
+    Database database = checked(options, layout, recovery, adjust);
     database.opened();
     return database;
   }
@@ -163,21 +170,27 @@ public final class Database implements AutoCloseable {
     return openReadOnly(options, layout, false);
   }
 
+  /**
+   * @param holdsTables whether all tables stay open, so that they are readable after a deletion
+   */
   static Database openReadOnly(StoreOptions options, DatabaseLayout layout, boolean holdsTables) {
     RocksLibrary.load(options.directory());
     if (!DatabaseFiles.exist(options.directory())) {
       throw new StoreException("there is no database in " + options.directory());
     }
     DatabaseFiles.requireWhole(options.directory());
-    return checked(options, layout, null, holdsTables);
+    return checked(options, layout, null, holdsTables ? db -> db.setMaxOpenFiles(-1) : UNCHANGED);
   }
 
   private static Database checked(
-      StoreOptions options, DatabaseLayout layout, LogRecovery recovery, boolean holdsTables) {
+      StoreOptions options,
+      DatabaseLayout layout,
+      LogRecovery recovery,
+      Consumer<DBOptions> adjust) {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     Database database;
     try {
-      database = new Database(options, layout, recovery, holdsTables);
+      database = new Database(options, layout, recovery, adjust);
     } catch (RocksDBException e) {
       throw check.explain(e);
     }
