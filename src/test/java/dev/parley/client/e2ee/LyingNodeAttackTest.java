@@ -381,6 +381,26 @@ class LyingNodeAttackTest {
   }
 
   @Test
+  void a_grant_with_a_forged_signature_gives_no_key() {
+    Hash group = group();
+    bob.send(group, "first");
+    String otherSignature = identityOf(bob).signed().signature().toHex();
+    node.change(
+        "/groups/" + group + "/messages",
+        page -> {
+          page.getJsonArray("messages").stream()
+              .map(JsonObject.class::cast)
+              .filter(message -> message.getInteger("msg_type") == KeyGrant.TYPE)
+              .forEach(grant -> grant.put("sig", otherSignature));
+          return page;
+        });
+    assertThat(alice.texts(group)).containsExactly("[" + Protection.Reason.WAITING + "]");
+
+    node.tellTheTruth();
+    assertThat(alice.texts(group)).containsExactly("first");
+  }
+
+  @Test
   void a_message_whose_key_is_withheld_waits_for_it() {
     Hash group = group();
     bob.send(group, "first");
