@@ -69,7 +69,12 @@ final class ChatReader {
 
   /** The store as it is now. */
   StoreView view() {
-    return new StoreView(storage, blocking(), client::knownGroupState, nowMs());
+    return view(blocking());
+  }
+
+  /** The store as it is now, under shared settings that the caller has read already. */
+  StoreView view(Blocking blocking) {
+    return new StoreView(storage, blocking, client::knownGroupState, nowMs());
   }
 
   /** Reads the shared settings. If they have changed, it applies them and tells the watchers. */

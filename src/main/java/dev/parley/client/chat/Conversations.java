@@ -87,13 +87,16 @@ final class Conversations {
     if (failure != null && storage.chats().all().isEmpty()) {
       throw failure;
     }
+    // Each read decrypts all shared settings. The views cannot be shared too: they cache what
+    // fetchRow changes.
+    Blocking blocking = reader.blocking();
     List<Conversation> rows = new ArrayList<>();
     Iterator<Placed> left = all.iterator();
     Placed last = null;
     while (rows.size() < limit && left.hasNext()) {
       last = left.next();
-      failure = failure == null ? fetchRow(listing, last.chat.recipient) : failure;
-      row(last).ifPresent(rows::add);
+      failure = failure == null ? fetchRow(listing, last.chat.recipient, blocking) : failure;
+      row(last, reader.view(blocking)).ifPresent(rows::add);
     }
     noteAccepted(rows);
     if (failure == null) {
@@ -164,7 +167,7 @@ final class Conversations {
   }
 
   /** Returns a failure that concerns all chats. A chat that can't be read hides no other. */
-  private RuntimeException fetchRow(Listing listing, Recipient chat) {
+  private RuntimeException fetchRow(Listing listing, Recipient chat, Blocking blocking) {
     RuntimeException failure =
         ChatReader.tryToFetch(
             () -> {
@@ -174,10 +177,10 @@ final class Conversations {
               listing.fetchPreview(
                   chat,
                   () ->
-                      Optional.ofNullable(reader.view().newest(chat))
+                      Optional.ofNullable(reader.view(blocking).newest(chat))
                           .map(FullMessage::position)
                           .orElse(null));
-              FullMessage newest = reader.view().newest(chat);
+              FullMessage newest = reader.view(blocking).newest(chat);
               if (newest != null && newest.read().awaitsKey()) {
                 reader.sync.openWaiting(chat);
               }
@@ -186,8 +189,7 @@ final class Conversations {
   }
 
   /** Empty if blocking hides the chat, or the user has deleted it or is no longer in it. */
-  private Optional<Conversation> row(Placed placed) {
-    StoreView view = reader.view();
+  private Optional<Conversation> row(Placed placed, StoreView view) {
     SharedSettings settings = view.blocking.settings();
     Recipient with = placed.chat.recipient;
     StoredChat chat = storage.chats().get(with);
