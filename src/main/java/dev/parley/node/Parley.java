@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ public final class Parley {
   private final NodeParts parts;
   private final Closers closers;
   private final String deployment;
+  private final AtomicBoolean isCloseRequested = new AtomicBoolean();
+
+  /** Its future has no context, so what is chained to it goes on when the Vert.x is closed. */
+  private final Promise<Void> closed = Promise.promise();
 
   private Parley(Vertx vertx, NodeParts parts, Closers closers, String deployment) {
     this.vertx = vertx;
@@ -187,8 +192,9 @@ public final class Parley {
    * that long while it is not ready.
    */
   public Future<Void> close() {
-    // This future has no context, so what is chained to it goes on when the Vert.x is closed.
-    Promise<Void> closed = Promise.promise();
+    if (isCloseRequested.getAndSet(true)) {
+      return closed.future();
+    }
     Future<Void> drained = closers.isClosing() ? Future.succeededFuture() : parts.http().drain();
     drained
         .eventually(closers::close)

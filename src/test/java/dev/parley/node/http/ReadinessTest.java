@@ -41,6 +41,7 @@ class ReadinessTest {
       assertThat(get(node, "/health/ready").status()).isEqualTo(503);
       assertThat(getForwarded(node, "/node").status()).isEqualTo(200);
       assertThat(closed.isComplete()).isFalse();
+      assertThat(node.close()).as("a second call waits for the first").isSameAs(closed);
     }
   }
 
