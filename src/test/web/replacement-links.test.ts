@@ -30,6 +30,23 @@ test('a link that replaces an account is listed as its own kind, and can be revo
   assert.deepEqual(remaining, []);
 });
 
+test('the link is recognized, with its owner, although the node omits what it replaces', async ({ mock }) => {
+  const made = await admin.replace(ben);
+  const realFetch = fetch;
+  let omissions = 0;
+  mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
+    const response = await realFetch(...request);
+    if (!response.url.includes('/invitations')) return response;
+    omissions++;
+    return new Response((await response.text()).replaceAll('"replaces"', '"whatever"'), response);
+  });
+
+  const listed = (await ada.links.list()).find(({ id }) => id === made.id)!;
+
+  assert.ok(omissions > 0);
+  assert.deepEqual([listed.leadsTo, listed.replaces?.name], ['replacement', 'Ben']);
+});
+
 test('a visitor without an account is told that the link replaces one', async () => {
   const visitor = await browser(node);
   const replacement = await visitor.joining.look(codeOf(await admin.replace(ben)));

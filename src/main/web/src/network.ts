@@ -74,6 +74,8 @@ export interface Link {
   readonly id: Address;
   /** Whoever uses a `replacement` becomes the successor of a lost account, so it is never offered as an invitation. */
   readonly leadsTo: 'people' | 'poster' | 'admin' | 'group' | 'node' | 'replacement';
+  /** The lost account, for a `replacement`. */
+  readonly replaces?: Person;
   /** The group; its title is empty if the user is not in it. */
   readonly group?: { readonly id: ChatId; readonly title: string };
   /** Absent if it was made in the server's shell. */

@@ -77,7 +77,8 @@ export function Invitations({ network }: { network: Network }): JSX.Element {
   );
 }
 
-function purposeOf({ leadsTo, group, uses }: Link): string {
+function purposeOf({ leadsTo, group, uses, replaces }: Link): string {
+  if (replaces?.name) return `${t('links.replacement')}: ${replaces.name}`;
   if (leadsTo === 'people') return t(uses === 1 ? 'links.person' : 'links.people');
   return leadsTo === 'group' ? group?.title || t('links.group') : t(`links.${leadsTo}`);
 }

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lost device, in the terminal. */
+@Tag("slow")
 class LostCommandTest {
   private static final String PASSPHRASE = "correct horse";
 
@@ -113,6 +115,8 @@ class LostCommandTest {
 
     Result replaced = run("ada", "network replace --yes --stolen-for 1d " + dora);
     assertThat(run("ada", "network links").out()).contains("replaces the account " + dora + ":");
+    assertThat(run("ada", "chat join --look " + replaced.out().strip()).err())
+        .contains("replaces the account " + dora);
     run("dora", "chat lost --link " + replaced.out().strip());
 
     assertThat(replaced.err()).contains("removed: " + helper);

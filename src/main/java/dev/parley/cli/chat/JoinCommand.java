@@ -148,6 +148,13 @@ final class JoinCommand extends Command implements Runnable {
   }
 
   private void print(LinkPreview preview, String start, JsonObject json) {
+    if (preview.replaces() != null) {
+      err()
+          .println(
+              "This link replaces the account "
+                  + preview.replaces()
+                  + ": it is only for its owner.");
+    }
     if (chat.json()) {
       out().println(Printable.json(json));
     } else {

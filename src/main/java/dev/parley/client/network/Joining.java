@@ -80,7 +80,12 @@ final class Joining {
     }
     boolean forNodes = link.form() == Form.NETWORK && roster.getBoolean("for_nodes", false);
     return new LinkPreview(
-        network, group, inviter, forNodes, forNodes ? NetworkAnswers.nodes(json) : List.of());
+        network,
+        group,
+        inviter,
+        NetworkAnswers.replaces(json),
+        forNodes,
+        forNodes ? NetworkAnswers.nodes(json) : List.of());
   }
 
   /** A person's link names its maker, so no node can put another user in the maker's place. */

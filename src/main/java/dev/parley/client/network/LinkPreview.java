@@ -1,5 +1,6 @@
 package dev.parley.client.network;
 
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
  * @param network null if the link lets nobody into a private network
  * @param group null unless it is a link to a group or a channel
  * @param inviter null if the network's root key made the link
+ * @param replaces the lost key whose owner the link is for; null for an ordinary invitation
  * @param forNodes whether it lets a node in, and no person
  * @param nodes the network's nodes; empty unless the link is for nodes
  */
@@ -18,6 +20,7 @@ public record LinkPreview(
     Destination network,
     Destination group,
     Inviter inviter,
+    Address replaces,
     boolean forNodes,
     List<NetworkNode> nodes) {
 

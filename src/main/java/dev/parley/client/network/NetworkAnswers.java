@@ -190,7 +190,7 @@ final class NetworkAnswers {
         json.getBoolean("for_nodes", false),
         json.getBoolean("admin", false),
         json.getBoolean("approval", false),
-        json.containsKey("replaces") ? address(json, "replaces") : null,
+        replaces(json),
         group == null ? null : Hash.parse(group),
         RecordJson.constant(Link.State.class, text(json, "state"), "state"),
         number(json, "ended", 0),
@@ -209,5 +209,10 @@ final class NetworkAnswers {
   private static List<String> strings(JsonObject json, String field) {
     JsonArray array = json.getJsonArray(field);
     return array == null ? List.of() : array.stream().map(String.class::cast).toList();
+  }
+
+  /** Returns the lost key that a link replaces, or null for an ordinary invitation. */
+  static Address replaces(JsonObject json) {
+    return json.containsKey("replaces") ? address(json, "replaces") : null;
   }
 }

@@ -221,7 +221,14 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return explained(this.session.env, async () => {
       if (chat) return this.showAll((await invitationsOf(this.session, chat)).map(one => ({ ...one, group: chat })));
       const roster = this.parts.network.roster ?? (await this.freshRoster());
-      return this.showAll(roster ? await checkLinks(this.parts, roster.id) : []);
+      if (!roster) return [];
+      const listed = await checkLinks(this.parts, roster.id);
+      // An older or hostile node may omit `replaces`, so the signed ops come first.
+      await this.parts.roster.refresh();
+      const { changes } = await this.parts.roster.stored();
+      return this.showAll(
+        listed.map(one => ({ ...one, replaces: changes?.keyReplacedBy(one.address) ?? one.replaces })),
+      );
     });
   }
 
@@ -236,13 +243,14 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   }
 
   private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
-    const { address, maker, created, expires, uses, used, group, state, joined, approval } = invitation;
+    const { address, maker, created, expires, uses, used, group, state, joined, approval, replaces } = invitation;
     const person = (one: Address) => this.parts.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
     const url = (approval ? this.posterAt(address, expires) : this.ownLink(invitation))?.url(publicUrlOf(this.session));
     return {
       id: address,
       leadsTo: kindOf(invitation),
+      ...(replaces && isAddress(replaces) && { replaces: person(replaces) }),
       ...(group && { group: { id: group, title } }),
       ...(maker !== this.parts.network.roster?.root && { maker: person(maker) }),
       created,

@@ -108,6 +108,11 @@ export class KeyChanges {
       .map(({ user }) => user);
   }
 
+  /** Returns the key that a link replaces, or undefined for an ordinary invitation. */
+  keyReplacedBy(link: Address): Address | undefined {
+    return [...this.invitations].find(([, grants]) => grants.some(({ user }) => user === link))?.[0];
+  }
+
   private byAdmins(key: Address): Grant[] {
     return this.invitations.get(key)?.filter(({ byLink }) => !byLink) ?? [];
   }
