@@ -114,7 +114,8 @@ describe('somebody with a second device', () => {
     await copy.use();
     await until(() => second.requests.value[0]?.last, 'the conversation');
     await until(() => second.me.value!.name === 'Ben', 'the name');
-    await eventually(async () => assert.deepEqual(texts(await dialog(second, ada)), ['to Ben']));
+    const opened = await dialog(second, ada);
+    await eventually(() => assert.deepEqual(texts(opened), ['to Ben']));
     assert.deepEqual(second.problems.value, []);
   });
 

@@ -78,14 +78,14 @@ describe('the list of conversations', () => {
     await device.fetched();
 
     const calls = await stopCounting();
-    const rows = device.conversations().accepted.value;
-    await eventually(() =>
+    await eventually(() => {
+      const rows = device.conversations().accepted.value;
       assert.deepEqual(
         rows.map(row => `${row.peer!.name}: ${textOf(row)}`),
         rows.map((_, i) => `Friend ${dialogs - i}: Message 2 of dialog ${dialogs - i}`),
-      ),
-    );
-    await eventually(() => assert.equal(rows.length, dialogs));
+      );
+      assert.equal(rows.length, dialogs);
+    });
     assert.equal(device.requests.filter(url => url === '/identities').length, 1);
     assert.deepEqual(
       device.requests.filter(url => url.startsWith('/identity/') && !url.endsWith(device.user.api.signer.address)),

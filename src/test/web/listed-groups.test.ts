@@ -138,7 +138,8 @@ test('a colleague’s group stays among the chats when the colleague’s account
 test('a group that becomes one for everyone is joined by all, and who leaves it stays out', async () => {
   const cem = await colleague('Cem');
   const id = await cem.listed.create('group', 'Regatta', true);
-  await eventually(async () => assert.deepEqual(lines(await openGroup(cem, id)), ['Cem created']));
+  const opened = await openGroup(cem, id);
+  await eventually(() => assert.deepEqual(lines(opened), ['Cem created']));
   const dora = await colleague('Dora');
   await assert.rejects(cem.listed.setForEveryone(id, true), /not_admin/);
 

@@ -230,9 +230,8 @@ test('a thief who is first is undone by an admin', async () => {
   await say(continued, 'Is it you?');
   await eventually(() => assert.ok(rowOf(ben, fooled)!.peer!.outside));
   await until(() => previewIn(eva, continued.id) === 'Is it you?', 'his message');
-  await eventually(async () =>
-    assert.deepEqual(texts(await reopen(eva, continued.id)), ['Hello Eva', 'new_account', 'Is it you?']),
-  );
+  const opened = await reopen(eva, continued.id);
+  await eventually(() => assert.deepEqual(texts(opened), ['Hello Eva', 'new_account', 'Is it you?']));
   await eventually(() => assert.ok(rowOf(eva, group)!.awaitsAdmin));
   const crew = await openGroup(ben, group);
   await ben.lostDevice.replaceIn(group, await noticeIn(crew, eva));

@@ -254,7 +254,8 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
 
   assert.deepEqual(await admin.remove(her), ['Pair']);
 
-  await eventually(async () => assert.equal((await openGroup(ada, own)).members.value.length, 1));
+  const opened = await openGroup(ada, own);
+  await eventually(() => assert.equal(opened.members.value.length, 1));
   const { conversation } = await dialog(ole, sue);
   await until(() => conversation.value.peer!.outside, 'the mark in the dialog');
   const { members } = await openGroup(ole, other);
@@ -303,7 +304,8 @@ test('who is removed with a group’s link is out of the group, and returns by n
 
   await ada.links.revoke(leaked, { throwOut: true });
 
-  await eventually(async () => assert.equal((await openGroup(ada, id)).members.value.length, 1));
+  const opened = await openGroup(ada, id);
+  await eventually(() => assert.equal(opened.members.value.length, 1));
   await until(() => isOutside(eve).value, 'that she is out');
   await assert.rejects(eve.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
 });

@@ -101,6 +101,7 @@ class ChatWindowTest {
   void two_people_talk_and_see_what_was_read() throws Exception {
     bobSends("are you there?");
     sees("Message requests");
+    sees("1 unread");
     type("\u001ba");
     sees("are you there?");
     type("yes 👋\r");
@@ -117,6 +118,7 @@ class ChatWindowTest {
   void a_chosen_message_is_answered_edited_and_deleted() throws Exception {
     bobSends("tea?");
     sees("Message requests");
+    sees("1 unread");
     type("\u001ba");
     sees("tea?");
 
@@ -296,6 +298,7 @@ class ChatWindowTest {
     bobWrites(Content.Text.of("from the phone").withPrevious(lost));
     bobWrites(Content.Text.of("from the laptop").withPrevious(lost));
     sees("Message requests");
+    sees("2 unread");
     type("\u001ba");
     sees(ContentText.MISSING);
     bobSends("that is all");
