@@ -80,6 +80,8 @@ export class Node {
     this.name = name;
     this.data = join(directory, name);
     this.settings = {
+      // The runner fails a test file if anything is in this log.
+      ERROR_LOG: process.env.TEST_NODE_ERRORS,
       PARLEY_DATA: this.data,
       PARLEY_NODE_NAME: name,
       // Most tests look at the chats that they have made themselves.

@@ -97,6 +97,7 @@ export class Servers {
 
   /** The node keeps its key, and starts without any record. */
   loseDisk(node: Node): Promise<void> {
+    Object.assign(node.settings, { EXPECTED_ERROR: 'there is no database in' });
     return this.lose(node, { round: 0, time: 0 }, 'loses its database', async () =>
       rmSync(join(node.data, 'db'), { recursive: true }),
     );

@@ -1,7 +1,7 @@
 // Runs one test file. The timeout is kept outside of its process, so it also ends an endless loop.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -35,7 +35,7 @@ function killGroup(child) {
   }
 }
 
-const seconds = ms => `${(ms / 1000).toFixed(1)} s`;
+export const seconds = ms => `${(ms / 1000).toFixed(1)} s`;
 
 /** Prints what happens, and stops at the first failure: later tests often build on earlier ones. */
 export async function runFile({ name, script }, timeoutMs, nodeServer) {
@@ -43,9 +43,16 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   const reports = join(REPORTS, name);
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
+  const nodeErrors = join(reports, 'node-errors.log');
   const began = performance.now();
   const child = spawn(process.execPath, [...ARGUMENTS, script], {
-    env: { ...process.env, ...nodeServer?.environment, TMPDIR: temporary, TEST_REPORTS: reports },
+    env: {
+      ...process.env,
+      ...nodeServer?.environment,
+      TMPDIR: temporary,
+      TEST_REPORTS: reports,
+      TEST_NODE_ERRORS: nodeErrors,
+    },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     detached: true,
   });
@@ -108,12 +115,14 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   const [code, signal] = await once(child, 'close');
   clearTimeout(timer);
   running.delete(child);
+  if (existsSync(nodeErrors)) fail(`a node logged an ERROR: ${readFileSync(nodeErrors, 'utf8')}`);
   if (code !== 0 || !isComplete) fail(`the process ended early, with ${signal ?? `exit code ${code}`}`);
   if (result.passed + result.skipped === 0) fail('the file has no test');
+  result.ms = performance.now() - began;
   print(
     result.failure
       ? `FAILED; any logs, pictures and traces are in ${reports}, and nodes.log beside it`
-      : `done in ${seconds(performance.now() - began)}`,
+      : `done in ${seconds(result.ms)}`,
   );
   return result;
 }

@@ -55,6 +55,10 @@ const FAILURES = {
     `test('a', () => {}); await new Promise(resolve => setTimeout(resolve, 300)); test('b', ${THROWS});`,
     /^b: Error: boom/,
   ],
+  'an ERROR in the log of a node': [
+    `import fs from 'node:fs'; test('a', () => fs.writeFileSync(process.env.TEST_NODE_ERRORS, 'boom'));`,
+    /a node logged an ERROR: boom/,
+  ],
   'a failed import': [`import './missing.mjs';`, /^before the first test: .*missing/],
 };
 

@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.TestSize;
 import dev.parley.Wait;
 import dev.parley.cli.Shell.Result;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two nodes, one of which has lost a part of its files: it says so, and gets it back. */
 @Order(1)
 @Tag("slow")
+@ExpectedErrors("acknowledged records are missing")
 class DamageIT {
 
   private static final int MESSAGES = TestSize.of(400, 2_000);

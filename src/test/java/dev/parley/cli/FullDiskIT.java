@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.Programs;
 import dev.parley.TestSize;
 import dev.parley.Wait;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A disk that runs full: writes are refused with words, reads go on, nothing answered is lost. */
 @Order(1)
 @Tag("slow")
+@ExpectedErrors({"writes are refused", "No space left on device", "File too large"})
 class FullDiskIT {
 
   private static final int TEXT = 8_000;

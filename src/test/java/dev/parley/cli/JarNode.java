@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
+import dev.parley.LoggedErrors;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -196,6 +197,9 @@ public final class JarNode implements AutoCloseable {
   @Override
   public void close() throws IOException {
     process.destroyForcibly();
+    if (Files.exists(err)) {
+      LoggedErrors.scan(log());
+    }
     Files.deleteIfExists(out);
     Files.deleteIfExists(err);
   }

@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.Copy;
+import dev.parley.LoggedErrors;
 import dev.parley.cli.shell.Logging;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.Flood;
@@ -20,10 +21,15 @@ import dev.parley.protocol.Bytes;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +67,9 @@ final class SteeredNode {
   /** Starts a node, prints a line of JSON about it, and then answers each command with a line. */
   static void run(
       Map<String, String> settings, long aheadMs, BufferedReader input, PrintStream output) {
+    if (settings.containsKey("ERROR_LOG")) {
+      LoggedErrors.sendTo(error -> recordError(settings, error));
+    }
     Vertx vertx = Vertx.vertx();
     try {
       SteeredNode steered = new SteeredNode(vertx, settings, aheadMs);
@@ -72,6 +81,20 @@ final class SteeredNode {
       output.println("error: " + e);
     } finally {
       vertx.close().await();
+    }
+  }
+
+  /** Appends an error to the file ERROR_LOG, unless it contains the text EXPECTED_ERROR. */
+  private static void recordError(Map<String, String> settings, String error) {
+    String expected = settings.get("EXPECTED_ERROR");
+    if (expected != null && error.contains(expected)) {
+      return;
+    }
+    Path file = Path.of(settings.get("ERROR_LOG"));
+    try {
+      Files.writeString(file, error + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.base.Malformed;
 import dev.parley.client.LiveEvent.Checkpoint;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -241,6 +242,7 @@ class EventStreamTest {
   }
 
   @Test
+  @ExpectedErrors("Unhandled exception")
   void a_handler_failure_does_not_end_the_stream() throws Exception {
     ReadStream<LiveEvent> stream = client(node.url()).events();
     ReceivedEvents events = new ReceivedEvents(stream);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.FreePort;
 import dev.parley.Wait;
 import dev.parley.client.ApiException;
@@ -64,6 +65,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node in two parts, one with the records and one with the clients, over a real cluster. */
 @Tag("slow")
+@ExpectedErrors("now runs another network")
 class ClusterTest {
 
   private static final String LOOPBACK = "127.0.0.1";

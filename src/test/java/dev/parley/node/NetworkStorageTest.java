@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.client.ApiException;
 import dev.parley.client.Author;
 import dev.parley.client.ParleyClient;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The quota, the message days and a full disk, in a private network of real nodes. */
 @Tag("slow")
+@ExpectedErrors("the disk is nearly full")
 class NetworkStorageTest {
 
   @TempDir Path directory;

@@ -6,6 +6,7 @@ import static dev.parley.cli.node.DataCommands.run;
 import static dev.parley.cli.node.DataCommands.succeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
@@ -31,11 +32,14 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
+@ExpectedErrors("is damaged")
 class CompactTest {
 
   private static final int MESSAGE_BYTES = 30_000;

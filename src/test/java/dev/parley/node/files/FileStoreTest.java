@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.files.FileWanted;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExpectedErrors("cannot check all files")
 class FileStoreTest {
 
   private static final SampleFile FILE = SampleFile.of(Records.user(1), SampleFile.THREE_PIECES, 1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.http.TestUser.Reply;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** Internal errors: the response of the client and the log of the operator. */
 @OwnJvm("it reads the log")
+@ExpectedErrors("failed unexpectedly")
 class FaultTest {
 
   private final Logger log = (Logger) LoggerFactory.getLogger(HttpExchange.class);

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -45,12 +46,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The API on the server of an application, below the prefix /chat. */
+@Tag("slow")
 class MountedApiTest {
 
   private static final Pattern LINK =
@@ -209,6 +212,7 @@ class MountedApiTest {
   }
 
   @Test
+  @ExpectedErrors("Unhandled exception in router")
   void failures_of_the_application_stay_its_own() {
     mount(router -> router.route().handler(routing -> routing.fail(401)));
 

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Founding and the first link, with the disk as a crash after each step leaves it. */
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
+@ExpectedErrors("there is no database in")
 class FoundingTest {
 
   @TempDir private Path directory;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.Author;
 import dev.parley.node.NetworkOptions;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What operators ask of the peer-to-peer side, with real nodes. */
 @Tag("slow")
+@ExpectedErrors("the disk is nearly full")
 class PeerCommandsTest {
 
   private static final String STRANGER = "16Uiu2HAmLhLvBoYaoZfaMUKuibM6ac163GwKY74c5kiSLg5KvLpY";

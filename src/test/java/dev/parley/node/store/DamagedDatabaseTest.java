@@ -5,6 +5,7 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncQuery;
@@ -40,6 +41,12 @@ import org.rocksdb.RocksDBException;
 /** Accidents that happen to a node's database: what was acknowledged is there, or missed aloud. */
 @Tag("slow")
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
+@ExpectedErrors({
+  "is damaged",
+  "acknowledged records are missing",
+  "parts of the database cannot be read",
+  "writes are refused"
+})
 class DamagedDatabaseTest {
 
   private static final int MESSAGES = 1_000;

@@ -5,6 +5,7 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Refusal;
@@ -41,6 +42,7 @@ import org.rocksdb.RocksDBException;
 
 /** What expiry costs, and that its disk space comes back. */
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
+@ExpectedErrors("is damaged")
 class ExpiryTest {
 
   private static final long OLD = NOW - Hlc.DAY_MS;

@@ -8,6 +8,7 @@ import static dev.parley.protocol.Terms.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A hostile node has filled the disk, so that the admins cannot remove it any more. */
+@ExpectedErrors("the disk is nearly full")
 class FullDiskAttackTest {
 
   @TempDir Path directory;

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static dev.parley.node.store.Records.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a node finds out about its own files while it runs. */
 @ExtendWith(VertxExtension.class)
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
+@ExpectedErrors("is damaged")
 class IntegrityVerticleTest {
 
   @TempDir Path directory;

@@ -6,6 +6,7 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.MembersPage;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(VertxExtension.class)
+@ExpectedErrors("cannot answer KindOf")
 class ReaderVerticleTest {
 
   @TempDir Path directory;

@@ -7,6 +7,7 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Outcomes;
@@ -43,6 +44,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.TransactionLogIterator;
 
 @ExtendWith(VertxExtension.class)
+@ExpectedErrors({"the disk is nearly full", "cannot write: seen must be"})
 class WriterVerticleTest {
 
   private static final int MANY = 200;

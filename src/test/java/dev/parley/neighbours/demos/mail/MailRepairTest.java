@@ -4,6 +4,7 @@ import static dev.parley.neighbours.demos.mail.TestMail.REALM;
 import static dev.parley.neighbours.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.neighbours.demos.bus.Letter;
 import dev.parley.neighbours.demos.bus.MailStats;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The mail of the Demos servers after accidents. */
 @ExtendWith(VertxExtension.class)
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
+@ExpectedErrors({"is damaged", "messages are missing"})
 class MailRepairTest {
 
   private static final int LETTERS = 300;

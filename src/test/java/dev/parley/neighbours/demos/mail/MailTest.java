@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.Wait;
 import dev.parley.base.Malformed;
 import dev.parley.neighbours.demos.bus.Letter;
@@ -39,6 +40,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.RocksIterator;
 
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
+@ExpectedErrors("the disk is nearly full")
 class MailTest {
 
   @TempDir Path data;

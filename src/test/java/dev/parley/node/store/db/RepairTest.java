@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
+@ExpectedErrors({"is damaged", "acknowledged records are missing"})
 class RepairTest {
 
   private static final int RECORDS = 2_000;

@@ -4,6 +4,7 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.store.DamagedFiles;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A node that may have lost records knows none of its earlier cursors. */
 @Tag("slow")
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
+@ExpectedErrors({"is damaged", "acknowledged records are missing"})
 class LostRecordsTest {
 
   private static final int MESSAGES = 20;

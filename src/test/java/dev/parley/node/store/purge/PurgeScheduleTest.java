@@ -10,6 +10,7 @@ import static dev.parley.node.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
+import dev.parley.ExpectedErrors;
 import dev.parley.base.DiskSpace;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Purges in a store with its verticles. */
+@ExpectedErrors("the disk is nearly full")
 class PurgeScheduleTest {
 
   private final Addresses addresses = Addresses.of(Records.node(0));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.parley.ExpectedErrors;
 import dev.parley.OwnJvm;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Trees and digests are saved, replayed at the start, and rebuilt if their copy is unusable. */
 @Tag("slow")
 @OwnJvm("it reads the log, and opens copies of a crashed database")
+@ExpectedErrors("is damaged")
 class SyncIndexTest {
 
   private final Logger logger = (Logger) LoggerFactory.getLogger(SyncIndex.class);
