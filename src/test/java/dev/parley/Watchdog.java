@@ -1,49 +1,41 @@
 package dev.parley;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
+import static dev.parley.ProgressReport.CONSOLE;
+
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * The timeout of all tests: two minutes, or {@code -Dparley.timeout=MINUTES}. It names the test,
- * dumps the threads and ends the JVM. JUnit's own timeout only interrupts, which stops neither a
- * loop nor a deadlock, and it leaves out constructors.
- *
- * <p>It also prints each failure and each skip at once, since Maven waits for the end of the class.
+ * Ends the JVM when no test has started or finished for five minutes, or {@code
+ * -Dparley.timeout=MINUTES}. So the other test classes finish before a hanging test is reported,
+ * with a thread dump. JUnit's own timeout only interrupts, which stops neither a loop nor a
+ * deadlock, and it leaves out constructors.
  */
 public final class Watchdog implements TestExecutionListener {
 
-  /** Maven redirects {@code System.err} to a file. */
-  private final PrintStream console =
-      new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
-
-  private final String minutes = System.getProperty("parley.timeout", "2");
+  private final String minutes = System.getProperty("parley.timeout", "5");
   private final long timeoutNanos = (long) (Double.parseDouble(minutes) * 60e9);
 
-  /** The running tests and classes. The time of a class counts while none of its tests runs. */
-  private final Map<TestIdentifier, Running> running = new HashMap<>();
+  /** The running tests and classes. */
+  private final Map<TestIdentifier, Thread> running = new HashMap<>();
 
   private TestPlan plan;
   private Timer timer;
-
-  private record Running(Thread thread, long sinceNanos) {}
+  private long lastProgressNanos;
 
   @Override
   public synchronized void testPlanExecutionStarted(TestPlan started) {
     plan = started;
+    lastProgressNanos = System.nanoTime();
     timer = new Timer("watchdog", true);
     TimerTask check =
         new TimerTask() {
@@ -62,66 +54,48 @@ public final class Watchdog implements TestExecutionListener {
 
   @Override
   public synchronized void executionStarted(TestIdentifier test) {
-    running.put(test, new Running(Thread.currentThread(), System.nanoTime()));
-  }
-
-  @Override
-  public void executionSkipped(TestIdentifier test, String reason) {
-    console.printf("SKIPPED %s: %s%n", name(test), reason);
+    running.put(test, Thread.currentThread());
+    lastProgressNanos = System.nanoTime();
   }
 
   @Override
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
     running.remove(test);
-    plan.getParent(test)
-        .ifPresent(
-            parent ->
-                running.computeIfPresent(
-                    parent, (key, old) -> new Running(old.thread(), System.nanoTime())));
-    String verdict = result.getStatus() == TestExecutionResult.Status.FAILED ? "FAILED" : "SKIPPED";
-    result
-        .getThrowable()
-        .ifPresent(
-            cause ->
-                console.printf(
-                    "%s %s: %.1000s%n",
-                    verdict, name(test), cause.toString().replaceAll("\\s+", " ")));
+    lastProgressNanos = System.nanoTime();
   }
 
   private synchronized void check() {
-    running.forEach(
-        (test, run) -> {
-          if (System.nanoTime() - run.sinceNanos() > timeoutNanos
-              && plan.getChildren(test).stream().noneMatch(running::containsKey)) {
-            halt(test, run.thread());
-          }
-        });
+    if (System.nanoTime() - lastProgressNanos < timeoutNanos) {
+      return;
+    }
+    dumpThreads();
+    running.keySet().stream()
+        .filter(test -> plan.getChildren(test).stream().noneMatch(running::containsKey))
+        .forEach(this::reportTimeout);
+    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    Runtime.getRuntime().halt(1);
   }
 
-  private void halt(TestIdentifier test, Thread stuck) {
+  private void dumpThreads() {
     for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(false, false)) {
       String owner =
           thread.getLockOwnerName() == null ? "" : ", waits for " + thread.getLockOwnerName();
-      console.printf("%n\"%s\" %s%s%n", thread.getThreadName(), thread.getThreadState(), owner);
+      CONSOLE.printf("%n\"%s\" %s%s%n", thread.getThreadName(), thread.getThreadState(), owner);
       print(thread.getStackTrace());
     }
-    console.printf(
+  }
+
+  private void reportTimeout(TestIdentifier test) {
+    Thread stuck = running.get(test);
+    CONSOLE.printf(
         "%nFAILED %s: timeout after %s minutes (-Dparley.timeout), in \"%s\"%n",
-        name(test), minutes, stuck.getName());
+        ProgressReport.name(test), minutes, stuck.getName());
     print(stuck.getStackTrace());
-    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
-    Runtime.getRuntime().halt(1);
   }
 
   private void print(StackTraceElement[] stack) {
     Stream.of(stack)
         .filter(frame -> !frame.getClassName().startsWith("org.junit."))
-        .forEach(frame -> console.println("\tat " + frame));
-  }
-
-  private static String name(TestIdentifier test) {
-    return test.getSource().orElse(null) instanceof MethodSource method
-        ? method.getClassName() + "#" + test.getLegacyReportingName()
-        : test.getLegacyReportingName();
+        .forEach(frame -> CONSOLE.println("\tat " + frame));
   }
 }
