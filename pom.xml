@@ -27,17 +27,14 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms1500m -Xmx1500m -Xmn600m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jvm}</argLine>
     <!-- More options for the JVM of the tests, such as -Xint. -->
     <test.jvm></test.jvm>
-    <!-- Tags of tests: `mvn test` leaves out the slow ones, which `mvn verify` adds. -->
-    <groups>!slow &amp; !own-jvm</groups>
-    <it.groups>slow &amp; !own-jvm</it.groups>
-    <excludedGroups>soak</excludedGroups>
+    <!-- The JUnit tags of the tests that run. docs/internals/testing.md explains them. -->
+    <groups>none() | smoke</groups>
+    <excludedGroups>release,fuzz</excludedGroups>
     <skipTests>false</skipTests>
     <parley.web.skip>false</parley.web.skip>
-    <skipUnitTests>${skipTests}</skipUnitTests>
-    <skipOwnJvmTests>${skipTests}</skipOwnJvmTests>
     <skipWebTests>${skipTests}</skipWebTests>
-    <!-- The minutes that one test may take, in Java and in Node.js. -->
-    <parley.timeout>2</parley.timeout>
+    <!-- The minutes without progress after which tests are stopped, in Java and in Node.js. -->
+    <parley.timeout>5</parley.timeout>
 
     <vertx.version>5.2.3</vertx.version>
     <!-- Its libraries for Linux, macOS and Windows must all resolve in this version. -->
@@ -318,7 +315,8 @@
         <version>3.5.4</version>
         <configuration>
           <runOrder>alphabetical</runOrder>
-          <skipTests>${skipUnitTests}</skipTests>
+          <!-- The antrun execution "choose-test-plugin" sets this property. -->
+          <skipTests>${skipSurefire}</skipTests>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
@@ -457,6 +455,26 @@
         </dependencies>
         <executions>
           <execution>
+            <!--
+              If the build reaches Failsafe, the unit tests run there instead of in Surefire. So all tests share one
+              warm JVM, and a failed unit test does not end the build before the others have run.
+            -->
+            <id>choose-test-plugin</id>
+            <phase>initialize</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <condition property="skipSurefire" else="false">
+                  <or>
+                    <istrue value="${skipTests}"/>
+                    <matches string="${sun.java.command}" pattern="\s(verify|install|deploy)(\s|$)"/>
+                  </or>
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>scalar</id>
             <phase>process-resources</phase>
             <goals><goal>run</goal></goals>
@@ -504,9 +522,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Compiles the stable types once more, with NullAway. Alone: `mvn compile antrun:run@nullness`. -->
+            <!-- Compiles the stable types once more, with NullAway: `mvn compile antrun:run@nullness`. -->
             <id>nullness</id>
-            <phase>pre-integration-test</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
@@ -558,36 +575,14 @@
         <version>3.5.4</version>
         <configuration>
           <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
-          <groups>${it.groups}</groups>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <parley.jar>${project.build.directory}/parley.jar</parley.jar>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>own-jvm</id>
-            <goals><goal>integration-test</goal></goals>
-            <configuration>
-              <skipTests>${skipOwnJvmTests}</skipTests>
-              <groups>own-jvm</groups>
-              <reuseForks>false</reuseForks>
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Ends the build before the web tests, if a test in Java has failed. -->
-            <id>verdict</id>
-            <phase>integration-test</phase>
-            <goals><goal>verify</goal></goals>
-          </execution>
-        </executions>
+        <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -600,11 +595,10 @@
         </configuration>
         <executions>
           <execution>
+            <!-- `mvn exec:exec@class-archive` speeds up long test runs, which start the jar hundreds of times. -->
             <id>class-archive</id>
-            <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.parley.cli.ClassArchive</commandlineArgs>
               <outputFile>${project.build.directory}/class-archive.log</outputFile>
             </configuration>
@@ -638,16 +632,17 @@
     <profile>
       <!--
         -Dtest=… compiles only changed classes and those that depend on them, with the incremental compiler of Eclipse.
-        It writes to a directory of its own, so the jar always comes from javac.
+        It writes to a directory of its own, so the jar always comes from javac. The web tests use it too.
       -->
-      <id>one-test</id>
+      <id>incremental</id>
       <activation><property><name>test</name></property></activation>
       <properties>
         <groups>any() | none()</groups>
         <enforcer.skip>true</enforcer.skip>
+        <skipSurefire>false</skipSurefire>
       </properties>
       <build>
-        <directory>target/one-test</directory>
+        <directory>target/incremental</directory>
         <plugins>
           <plugin>
             <groupId>io.takari.maven.plugins</groupId>
@@ -677,6 +672,19 @@
               <execution><id>default-testCompile</id><phase>none</phase></execution>
             </executions>
           </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target><echo file="${project.build.directory}/class-path.txt" message="${toString:maven.test.classpath}"/></target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>
@@ -696,9 +704,7 @@
       <id>one-it</id>
       <activation><property><name>it.test</name></property></activation>
       <properties>
-        <it.groups>any() | none()</it.groups>
-        <skipUnitTests>true</skipUnitTests>
-        <skipOwnJvmTests>true</skipOwnJvmTests>
+        <groups>any() | none()</groups>
         <skipWebTests>true</skipWebTests>
       </properties>
     </profile>
@@ -754,36 +760,6 @@
                     <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
                   </compilerArgs>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- `mvn -Pcoverage verify jacoco:report` shows what the JVMs of the tests ran, without the processes that they start. -->
-      <id>coverage</id>
-      <properties>
-        <test.jvm>@{jacoco.agent}</test.jvm>
-        <jacoco.propertyName>jacoco.agent</jacoco.propertyName>
-        <!-- Each JVM locks this file and appends to it. -->
-        <jacoco.destFile>${project.basedir}/target/coverage/jacoco.exec</jacoco.destFile>
-        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
-            <configuration>
-              <includes><include>dev/parley/**/*.class</include></includes>
-              <outputDirectory>${project.basedir}/target/coverage/java</outputDirectory>
-            </configuration>
-            <executions>
-              <execution>
-                <goals><goal>prepare-agent</goal></goals>
-                <configuration><includes><include>dev.parley.*</include></includes></configuration>
               </execution>
             </executions>
           </plugin>

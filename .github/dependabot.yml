@@ -24,7 +24,7 @@ updates:
       - { dependency-name: "@types/node", update-types: ["version-update:semver-major"] }
 
   - package-ecosystem: npm
-    directories: [/.ci/c8, /src/test/js/api, /src/test/js/direct, /src/test/web/browser]
+    directories: [/src/test/js/api, /src/test/js/direct, /src/test/web/browser]
     schedule: { interval: weekly }
     groups:
       test-tools: { patterns: ["*"] }

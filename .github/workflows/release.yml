@@ -36,6 +36,10 @@ jobs:
     needs: version
     uses: ./.github/workflows/test.yml
 
+  all:
+    needs: version
+    uses: ./.github/workflows/all.yml
+
   # A known vulnerability in a library stops the release.
   scan:
     needs: version
@@ -49,7 +53,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: .ci/all sbom
+      - run: .ci/release-tests sbom
 
   build:
     needs: version
@@ -99,7 +103,7 @@ jobs:
           retention-days: 7
 
   publish:
-    needs: [test, scan, build]
+    needs: [test, all, scan, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

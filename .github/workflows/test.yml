@@ -13,7 +13,7 @@ jobs:
   verify:
     name: JDK ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:

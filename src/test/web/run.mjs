@@ -1,23 +1,23 @@
 // Runs tests of the web client, each file in its own process and with its own nodes.
 //
-//   node src/test/web/run.mjs                      those of `mvn verify`
+//   node src/test/web/run.mjs                      the gate, as `mvn verify` does
 //   node src/test/web/run.mjs talk browser/docs    two files
-//   node src/test/web/run.mjs browser/devices      the files of a folder; `engine` stands for this one
+//   node src/test/web/run.mjs browser/devices      the gate and slow files of a folder; `engine` stands for this one
+//   node src/test/web/run.mjs --tier=slow          one tier; see runner/tiers.mjs
 //
-// --timeout=MINUTES is the time for one test (default: 2). --jobs=N files run at once (default: one for each core).
+// --timeout=MINUTES is the time for one test (default: 5). --jobs=N files run at once (default: cores + 1).
 import { mkdirSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { posix } from 'node:path';
 import { parseArgs } from 'node:util';
-import { buildJar, prepareScripts, REPORTS, TESTS } from './runner/build.mjs';
+import { prepareClasses, prepareScripts, REPORTS, TESTS } from './runner/build.mjs';
 import { startNodeServer } from './runner/node-server.mjs';
-import { runFile } from './runner/test-process.mjs';
+import { runFile, seconds } from './runner/test-process.mjs';
+import { LISTED, tierOf } from './runner/tiers.mjs';
 
-const USAGE = 'usage: node src/test/web/run.mjs [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…';
+const USAGE = 'usage: node src/test/web/run.mjs [--tier=TIER] [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…';
 const SUFFIX = /\.test\.(ts|mjs)$/;
-
-/** What only `.ci/all` runs. */
-const NIGHTLY = /^browser\/(bot-programs|firefox-webkit|large-video|devices\/(?!(failover|linking|push)$))/;
+const SLOWEST_SHOWN = 10;
 
 /** The longest files start first, so that no core is idle at the end. */
 const FOLDERS = ['browser/devices', 'browser', 'engine', 'browser/interface', 'runner'];
@@ -33,9 +33,11 @@ function exitWithUsage(problem) {
   process.exit(2);
 }
 
-function filesNamed(argument) {
+function filesNamed(argument, tiers) {
   const wanted = argument.replace(/^.*src\/test\/web\/|\/$/g, '').replace(SUFFIX, '');
-  const found = ALL.filter(({ name, folder }) => name === wanted || folder === wanted);
+  const found = ALL.filter(
+    ({ name, folder }) => name === wanted || (folder === wanted && tiers.includes(tierOf(name))),
+  );
   if (found.length > 0) return found;
   const start = posix.basename(wanted).slice(0, 2);
   const similar = ALL.map(({ name }) => name).filter(name => posix.basename(name).startsWith(start));
@@ -45,8 +47,9 @@ function filesNamed(argument) {
 function readArguments() {
   const options = {
     help: { type: 'boolean' },
-    timeout: { type: 'string', default: '2' },
-    jobs: { type: 'string', default: String(availableParallelism()) },
+    tier: { type: 'string' },
+    timeout: { type: 'string', default: '5' },
+    jobs: { type: 'string', default: String(availableParallelism() + 1) },
   };
   try {
     return parseArgs({ options, allowPositionals: true });
@@ -62,9 +65,13 @@ if (values.help) {
 }
 const [timeoutMs, jobs] = [Number(values.timeout) * 60_000, Number(values.jobs)];
 if (!(timeoutMs > 0 && jobs >= 1)) exitWithUsage('--timeout and --jobs take positive numbers.');
+const missing = LISTED.filter(listed => !ALL.some(({ name }) => name === listed));
+if (missing.length > 0) exitWithUsage(`runner/tiers.mjs lists files that do not exist: ${missing.join(' ')}`);
+const { tier } = values;
 const files = positionals.length
-  ? [...new Set(positionals.flatMap(filesNamed))]
-  : ALL.filter(({ name }) => !NIGHTLY.test(name));
+  ? [...new Set(positionals.flatMap(argument => filesNamed(argument, tier ? [tier] : ['gate', 'slow'])))]
+  : ALL.filter(({ name }) => tierOf(name) === (tier ?? 'gate'));
+if (files.length === 0) exitWithUsage(`Unknown tier: ${tier}`);
 
 // The listeners for "exit" stop the child processes.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
@@ -72,12 +79,15 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => p
 mkdirSync(REPORTS, { recursive: true });
 const queue = await prepareScripts(files);
 const withNodes = files.filter(({ folder }) => !['browser/interface', 'runner'].includes(folder));
-if (withNodes.length > 0) buildJar({ servesPage: withNodes.some(({ folder }) => folder !== 'engine') });
-const nodeServer = withNodes.length > 0 ? await startNodeServer() : undefined;
+const servesPage = withNodes.some(({ folder }) => folder.startsWith('browser'));
+const nodeServer = withNodes.length > 0 ? await startNodeServer(prepareClasses({ servesPage })) : undefined;
 
 const results = [];
 async function work() {
-  for (let file; (file = queue.shift());) results.push(await runFile(file, timeoutMs, nodeServer));
+  for (let file; (file = queue.shift());) {
+    results.push(await runFile(file, timeoutMs, nodeServer));
+    console.log(`Progress: ${results.length} of ${files.length} web test files`);
+  }
 }
 await Promise.all(Array.from({ length: jobs }, work));
 nodeServer?.stop();
@@ -85,6 +95,8 @@ nodeServer?.stop();
 const failed = results.filter(({ failure }) => failure);
 const total = count => results.reduce((sum, result) => sum + result[count], 0);
 console.log();
+for (const { name, ms } of results.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN))
+  console.log(`Slowest: ${seconds(ms).padStart(8)}  ${name}`);
 for (const { name, failure } of failed) console.log(`FAILED ${name}: ${failure}`);
 if (failed.length > 0) console.log(`To repeat: node src/test/web/run.mjs ${failed.map(({ name }) => name).join(' ')}`);
 console.log(`web: ${total('passed')} passed, ${failed.length} failed, ${total('skipped')} skipped`);

@@ -1,4 +1,5 @@
-// Other people's programs talk through `parley bot`, with only their URL changed. `.ci/all bots` installs them.
+// Other people's programs talk through `parley bot`, with only their URL changed.
+// `.ci/release-tests bots` installs them.
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

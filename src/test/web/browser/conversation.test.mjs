@@ -7,42 +7,8 @@ import { test } from 'node:test';
 import { directory, parleyWith } from '../nodes.mjs';
 import { eventually } from '../wait.mjs';
 import { expect } from './expect.mjs';
-import { browser, createGroup, elsewhere, node, operatorCode } from './two-nodes.mjs';
+import { browser, createGroup, node, operatorCode } from './two-nodes.mjs';
 import { addressOf, chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
-
-test('two people connect by an invitation, write to each other, and create a group', async () => {
-  const ada = await openPage(browser, node);
-  await start(ada, 'Ada');
-  const invitation = await copyInviteLink(ada);
-
-  const ken = await openPage(browser, `${elsewhere}#${invitation}`, { phone: true });
-  await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
-  await start(ken, 'Ken');
-  await write(ken, 'Is the crane free on Thursday?');
-
-  await openRequest(ada, 'Is the crane free on Thursday?');
-  await sees(ada, 'Is the crane free on Thursday?');
-  await press(ada, 'Accept');
-  await write(ada, 'Until noon.');
-  await sees(ken, 'Until noon.');
-  await ken.locator('.message').getByRole('img', { name: 'Read' }).waitFor();
-  await ada.getByText('Save your recovery words').waitFor();
-
-  await createGroup(ada, 'Harbour crew', 'Ken');
-  await write(ada, 'Who brings the rope?');
-  await press(ken, 'Back');
-  await chatRow(ken, 'Harbour crew').click();
-  await sees(ken, 'Who brings the rope?');
-
-  await ken.context().setOffline(true);
-  await write(ken, 'I do.');
-  await ken.locator('.message').getByRole('img', { name: 'Waiting for connection' }).waitFor();
-  await ken.context().setOffline(false);
-  await sees(ada, 'I do.');
-
-  await ada.reload();
-  await sees(ada, 'I do.');
-});
 
 test('a newcomer gets the earlier messages if the group allows it, and is no stranger to the other members', async () => {
   const [ada, ken, gus] = await Promise.all([0, 1, 2].map(() => openPage(browser, node)));

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { openParley } from 'engine/index';
-import { secp256k1 } from './signatures';
+import { secp256k1 } from '../fast-signatures';
 
 declare const SOURCES: string;
 

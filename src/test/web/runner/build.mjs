@@ -1,30 +1,32 @@
 // Builds what the tests need.
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { install, newest, SOURCES } from '../../../main/web/build.mjs';
 import { languageFiles } from '../../../main/web/languages.mjs';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
-const CLIENT = join(ROOT, 'src/main/web');
+export const CLIENT = join(ROOT, 'src/main/web');
 export const TESTS = join(ROOT, 'src/test/web');
 export const TARGET = join(ROOT, 'target');
 export const REPORTS = join(TARGET, 'web-reports');
 const BUNDLES = join(TARGET, 'web-tests');
 
+export function loadEsbuild() {
+  install();
+  return import(pathToFileURL(join(CLIENT, 'node_modules/esbuild/lib/main.js')).href);
+}
+
 /** Bundles TypeScript of the tests, for Node.js unless the options of esbuild say otherwise. */
 export async function bundle(options) {
-  install();
-  const { build } = await import(pathToFileURL(join(CLIENT, 'node_modules/esbuild/lib/main.js')).href);
+  const { build } = await loadEsbuild();
   await build({
     bundle: true,
     platform: 'node',
     format: 'esm',
     target: 'node20',
     sourcemap: true,
-    // A coverage report must see the code that no test calls.
-    treeShaking: !process.env.NODE_V8_COVERAGE,
     nodePaths: [join(CLIENT, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
@@ -43,28 +45,64 @@ export async function bundle(options) {
   });
 }
 
+/** A plugin for esbuild that replaces the engine's secp256k1 with fast-signatures.ts. */
+const fastSignatures = {
+  name: 'fast-signatures',
+  setup(build) {
+    build.onResolve({ filter: /^@noble\/curves\/secp256k1/ }, ({ importer }) =>
+      importer.startsWith(join(CLIENT, 'src')) ? { path: join(TESTS, 'fast-signatures.ts') } : undefined,
+    );
+  },
+};
+
+/** Tests of attacks and of vectors use the cryptography that is shipped. */
+const needsRealSignatures = ({ name, path }) =>
+  name.endsWith('attacks') || readFileSync(join(TESTS, path), 'utf8').includes("'./vectors'");
+
 /** Returns the files, each with the `script` that Node.js runs: TypeScript is bundled. */
 export async function prepareScripts(files) {
   const isTypeScript = ({ path }) => path.endsWith('.ts');
   if (!files.every(isTypeScript)) install(join(TESTS, 'browser'));
-  await bundle({
-    entryPoints: files.filter(isTypeScript).map(({ name, path }) => ({ in: join(TESTS, path), out: name })),
-    outdir: BUNDLES,
-    outExtension: { '.js': '.mjs' },
-  });
+  const bundleFiles = (selected, plugins) =>
+    bundle({
+      entryPoints: selected.filter(isTypeScript).map(({ name, path }) => ({ in: join(TESTS, path), out: name })),
+      outdir: BUNDLES,
+      outExtension: { '.js': '.mjs' },
+      plugins,
+    });
+  const exact = files.filter(needsRealSignatures);
+  const others = files.filter(file => !exact.includes(file));
+  await bundleFiles(exact, [languageFiles]);
+  await bundleFiles(others, [languageFiles, fastSignatures]);
   return files.map(file => ({
     ...file,
     script: isTypeScript(file) ? join(BUNDLES, `${file.name}.mjs`) : join(TESTS, file.path),
   }));
 }
 
-/** Builds the jar and the Java tests, unless they are newer than their sources. */
-export function buildJar({ servesPage }) {
-  const [jar, tests] = [join(TARGET, 'parley.jar'), join(TARGET, 'test-classes/dev')];
+const isNewer = (output, inputs) => existsSync(output) && Math.max(...inputs.map(newest)) < newest(output);
+
+/**
+ * Returns the JVM flags that load the node and the Java test classes. They name the fat jar if it is up to date.
+ * Otherwise only the changed classes are compiled, which takes seconds instead of minutes.
+ */
+export function prepareClasses({ servesPage }) {
   const sources = ['pom.xml', 'src/main/java', 'src/main/resources', 'src/test/java'].map(path => join(ROOT, path));
   if (servesPage) sources.push(...SOURCES);
-  if ([jar, tests].every(existsSync) && Math.max(...sources.map(newest)) < newest(jar)) return;
-  console.log('Building the node: mvn -DskipTests package');
-  const { status } = spawnSync('mvn -B -ntp -q -DskipTests package', { cwd: ROOT, stdio: 'inherit', shell: true });
-  if (status !== 0) process.exit(1);
+
+  const jar = join(TARGET, 'parley.jar');
+  const tests = join(TARGET, 'test-classes');
+  if (isNewer(jar, sources) && existsSync(join(tests, 'dev'))) {
+    const archive = join(TARGET, 'class-archive/parley.jsa');
+    const flags = ['-cp', [jar, tests].join(delimiter)];
+    return isNewer(archive, [jar]) ? [`-XX:SharedArchiveFile=${archive}`, ...flags] : flags;
+  }
+
+  const classPath = join(TARGET, 'incremental/class-path.txt');
+  if (!isNewer(classPath, sources)) {
+    const command = 'mvn -B -ntp -q -Pincremental process-test-classes';
+    console.log(`Compiling what has changed: ${command}`);
+    if (spawnSync(command, { cwd: ROOT, stdio: 'inherit', shell: true }).status !== 0) process.exit(1);
+  }
+  return ['-cp', readFileSync(classPath, 'utf8')];
 }

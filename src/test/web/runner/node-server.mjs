@@ -1,25 +1,22 @@
 // One JVM runs the nodes of all test files, since a new JVM for each would take seconds.
 import { spawn } from 'node:child_process';
 import { openSync, readFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { WAIT_MS } from '../wait.mjs';
-import { REPORTS, TARGET } from './build.mjs';
+import { REPORTS } from './build.mjs';
 
-const JAVA = [
+export const JAVA = [
   process.env.JAVA_HOME ? join(process.env.JAVA_HOME, 'bin/java') : 'java',
   ...['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xlog:disable', '--enable-native-access=ALL-UNNAMED'],
   // Standard output is for answers, so a dump of threads goes to the log.
   '-XX:+DisplayVMOutputToStderr',
-  // The Java tests leave this archive, which speeds up the start. Java ignores it if it is missing or old.
-  `-XX:SharedArchiveFile=${join(TARGET, 'class-archive/parley.jsa')}`,
-  ...['-cp', [join(TARGET, 'parley.jar'), join(TARGET, 'test-classes')].join(delimiter)],
 ];
 
-/** Its `environment` is for nodes.mjs. */
-export async function startNodeServer() {
+/** Takes the result of `prepareClasses`. The returned `environment` is for nodes.mjs. */
+export async function startNodeServer(classFlags) {
   const log = join(REPORTS, 'nodes.log');
-  const [java, ...flags] = JAVA;
+  const [java, ...flags] = [...JAVA, ...classFlags];
   const server = spawn(java, [...flags, '-Xmx1g', 'dev.parley.cli.SteeredNodeServer'], {
     cwd: REPORTS,
     stdio: ['pipe', 'pipe', openSync(log, 'w')],
@@ -30,7 +27,7 @@ export async function startNodeServer() {
   clearTimeout(deadline);
   if (!port) throw new Error(`the JVM for the nodes did not start: ${readFileSync(log, 'utf8')}`);
   return {
-    environment: { TEST_JAVA: JSON.stringify([...JAVA, '-Xmx256m']), TEST_NODE_SERVER: port },
+    environment: { TEST_JAVA: JSON.stringify([java, ...flags, '-Xmx256m']), TEST_NODE_SERVER: port },
     dumpThreads: () => server.kill('SIGQUIT'),
     stop,
   };

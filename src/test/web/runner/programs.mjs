@@ -7,7 +7,7 @@ export function program(...names) {
   const directories = process.env.PATH.split(delimiter);
   const found = names.flatMap(name => directories.map(directory => join(directory, name))).find(existsSync);
   if (found) return found;
-  const reason = `there is no ${names.join(' or ')} on the path; on Debian, .ci/run and .ci/all install it`;
+  const reason = `there is no ${names.join(' or ')} on the path; on Debian, the scripts in .ci install it`;
   if (!process.env.TEST_REPORTS) throw new Error(reason);
   send({ type: 'skip', reason });
   send({ type: 'end' });

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The real dpkg and debconf install the package into a directory. The program is a dummy, and so
  * are the commands that need root. {@code src/test/debian/run} tests the real ones.
  */
+@Tag("release")
 class DebianPackageTest {
 
   private static final String LINK = "https://chat.example.org/#join=A7xk-_9";

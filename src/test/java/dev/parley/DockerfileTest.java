@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The image is built from all files that the build reads. No Docker engine is needed. */
+@Tag("slow")
 class DockerfileTest {
 
   private static final Pattern RESOURCE =

@@ -1,6 +1,7 @@
 package dev.parley;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /**
  * Repeats a check with random input. The seed and the number of rounds are fixed, so a busy machine
@@ -27,6 +28,18 @@ public final class Fuzz {
         check.run();
       } catch (AssertionError | RuntimeException | StackOverflowError e) {
         throw new AssertionError("round " + round + " failed with -Dparley.fuzz.seed=" + SEED, e);
+      }
+    }
+  }
+
+  /** Runs the check with {@link #SEED}, and with the following seeds until the time is over. */
+  public static void forEachSeed(LongConsumer check) {
+    long start = System.nanoTime();
+    for (long round = 0; round == 0 || continues(round, 1, start); round++) {
+      try {
+        check.accept(SEED + round);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("failed with -Dparley.fuzz.seed=" + (SEED + round), e);
       }
     }
   }

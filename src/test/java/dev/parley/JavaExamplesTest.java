@@ -65,7 +65,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * their ports and directories are replaced. Whole programs are run by {@code ExamplesIT}.
  */
 @Tag("slow")
-@Tag("check")
 public class JavaExamplesTest {
 
   private static final Path DOCS = Path.of("src/main/resources/docs");

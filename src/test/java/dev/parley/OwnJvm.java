@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Marks a test class that can end its JVM, or that looks at the whole JVM. {@code mvn verify} gives
- * it a JVM of its own. If you name it with other classes, it runs after them.
+ * Marks a test class that can end its JVM, or that looks at the whole JVM. {@code .ci/all} gives it
+ * a JVM of its own. If you name it with other classes, it runs after them.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

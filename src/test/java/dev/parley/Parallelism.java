@@ -7,13 +7,13 @@ import org.junit.platform.engine.support.hierarchical.ParallelExecutionConfigura
 import org.junit.platform.engine.support.hierarchical.ParallelExecutionConfigurationStrategy;
 
 /**
- * How many test classes run at once: one more than there are cores, since many tests wait. JUnit's
+ * How many test classes run at once: two more than there are cores, since many tests wait. JUnit's
  * own strategy for that has no upper limit, which the shared heap needs.
  */
 public final class Parallelism
     implements ParallelExecutionConfigurationStrategy, ParallelExecutionConfiguration {
 
-  private static final int THREADS = Math.min(Runtime.getRuntime().availableProcessors() + 1, 6);
+  private static final int THREADS = Math.min(Runtime.getRuntime().availableProcessors() + 2, 6);
 
   @Override
   public ParallelExecutionConfiguration createConfiguration(ConfigurationParameters parameters) {

@@ -15,11 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program can use the stable API without touching anything internal. */
-@Tag("check")
 class StableApiTest {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/reference/java-api.md");

@@ -8,19 +8,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the annotations that the build relies on, since nothing else fails if one is missing. */
-@Tag("check")
 class TestAnnotationsTest {
 
+  private static final Pattern TAG = Pattern.compile("@Tag\\(\"(.*?)\"");
   private static final Pattern MEASURES_HEAP = Pattern.compile("Heap\\.(used|keptBy)\\(");
 
   @Test
-  void every_test_of_the_jar_is_tagged_as_slow_so_that_mvn_verify_runs_it() throws IOException {
-    for (Path source : sources("IT.java")) {
-      assertThat(source).content().contains("\n@Tag(\"slow\")");
+  void every_tag_belongs_to_a_tier() throws IOException {
+    for (Path source : sources(".java")) {
+      assertThat(TAG.matcher(Files.readString(source)).results().map(tag -> tag.group(1)))
+          .as(source.toString())
+          .isSubsetOf("smoke", "slow", "own-jvm", "release", "fuzz");
     }
   }
 

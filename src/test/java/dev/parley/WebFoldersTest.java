@@ -8,11 +8,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The folders of the web client stay small enough to see at a glance what is in them. */
-@Tag("check")
 class WebFoldersTest {
 
   private static final Path SOURCES = Path.of("src/main/web/src");

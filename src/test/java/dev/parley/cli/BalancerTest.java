@@ -76,7 +76,7 @@ class BalancerTest {
   }
 
   /** A dial reaches the node that it wants only by chance, so this may take minutes. */
-  @Tag("soak")
+  @Tag("release")
   @ParameterizedTest
   @EnumSource
   void nodes_without_a_port_for_peers_connect_through_the_name(Balancer.Kind kind, Vertx vertx)

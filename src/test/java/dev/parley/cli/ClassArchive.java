@@ -17,37 +17,44 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/** A class data sharing archive of the jar, since the tests start hundreds of processes. */
+/**
+ * A class data sharing archive of the jar. Creating it pays off only in long test runs, which start
+ * hundreds of processes.
+ */
 final class ClassArchive {
 
-  static final Path FILE = findOrCreate();
+  private static final Path FILE =
+      Jar.FILE.toAbsolutePath().resolveSibling("class-archive").resolve("parley.jsa");
 
   private ClassArchive() {}
 
-  /** The build calls this before the tests, so that the work does not use up the time of one. */
-  public static void main(String[] args) {
-    System.out.println("The tests start the jar with " + FILE);
+  /** Creates the archive, unless it is up to date. */
+  public static void main(String[] args) throws Exception {
+    if (isUpToDate()) {
+      return;
+    }
+    Path directory = Files.createTempDirectory(Files.createDirectories(FILE.getParent()), "run");
+    Path classes = Training.run(directory);
+    List<String> flags =
+        List.of(
+            "-Xshare:dump", "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + FILE);
+    Programs.run(Jar.withFlags(flags, directory, Map.of()));
   }
 
-  private static Path findOrCreate() {
-    Path archive = Jar.FILE.toAbsolutePath().resolveSibling("class-archive").resolve("parley.jsa");
-    if (archive.toFile().lastModified() > Jar.FILE.toFile().lastModified()) {
-      return archive;
+  /** Returns the JVM flags that load the archive, or none if it is missing or outdated. */
+  static List<String> flags() {
+    if (!isUpToDate()) {
+      return List.of();
     }
-    try {
-      Path directory =
-          Files.createTempDirectory(Files.createDirectories(archive.getParent()), "run");
-      Path classes = Training.run(directory);
-      List<String> flags =
-          List.of(
-              "-Xshare:dump",
-              "-XX:SharedClassListFile=" + classes,
-              "-XX:SharedArchiveFile=" + archive);
-      Programs.run(Jar.withFlags(flags, directory, Map.of()));
-      return archive;
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
+    // At a fixed address, the archive is used without copying and adjusting it.
+    return List.of(
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:ArchiveRelocationMode=0",
+        "-XX:SharedArchiveFile=" + FILE);
+  }
+
+  private static boolean isUpToDate() {
+    return FILE.toFile().lastModified() > Jar.FILE.toFile().lastModified();
   }
 
   /** Runs two nodes and a client, and lists the classes that they load. */

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,8 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster of processes that are killed. They have the same ports at different addresses, and know
  * only one name for all of them, as in Kubernetes.
  */
-@Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("smoke")
+@Order(1)
 class ClusterIT {
 
   private static final String STORE = "127.0.0.2";

@@ -37,6 +37,7 @@ class DirectIT {
   }
 
   @Test
+  @Tag("smoke")
   void a_listener_talks_with_a_p2p_chat_and_leaves() throws Exception {
     try (JarTalker listener = start("listen", "0")) {
       try (RawPeer peer = RawPeer.meet(listener.port())) {

@@ -153,6 +153,7 @@ class EmbeddingIT {
   }
 
   @Test
+  @Tag("smoke")
   void the_bot_in_the_application_answers_through_the_mounted_node() {
     assertAnswersEncrypted(app);
   }

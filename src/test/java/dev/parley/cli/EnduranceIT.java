@@ -37,17 +37,15 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes of a private network serve the people of {@link Chatter}: no request fails, and
  * each message reaches its listener.
  *
- * <p>With {@code -Dparley.minutes=60} there are 1 000 listeners. The test first measures what the
- * nodes can take, and then sends a third of that for so many minutes. It prints 30 rows, and fails
- * if memory, open files, threads or latency have grown. Without the property it sends a few
- * messages, and judges no trend.
+ * <p>There are 1 000 listeners. The test first measures the capacity of the nodes, and then sends a
+ * third of that for an hour, or {@code -Dparley.minutes}. It prints 30 rows, and fails if memory,
+ * open files, threads or latency have grown.
  */
-@Tag("slow")
+@Tag("release")
 class EnduranceIT {
 
-  private static final int MINUTES = Integer.getInteger("parley.minutes", 0);
-  private static final boolean IS_LONG = MINUTES > 0;
-  private static final int LISTENERS = IS_LONG ? 1_000 : 12;
+  private static final int MINUTES = Integer.getInteger("parley.minutes", 60);
+  private static final int LISTENERS = 1_000;
   private static final int ROWS = 30;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -92,13 +90,9 @@ class EnduranceIT {
     startNetwork();
     await().atMost(PATIENCE).until(chatter::allListen);
 
-    if (IS_LONG) {
-      judge(run(capacity(FULL_SPEED_MINUTES) / 3).subList(ROWS / 3, ROWS));
-      // This shows whether the nodes had reached their full speed at the start.
-      capacity(1);
-    } else {
-      chatter.send(120, 40);
-    }
+    judge(run(capacity(FULL_SPEED_MINUTES) / 3).subList(ROWS / 3, ROWS));
+    // This shows whether the nodes had reached their full speed at the start.
+    capacity(1);
 
     await()
         .atMost(PATIENCE)
@@ -176,11 +170,9 @@ class EnduranceIT {
     String data = "--data=node" + nodes.size();
     ProcessBuilder starting =
         Jar.process(directory, settings, "node", "--http=127.0.0.1:0", data, flag);
-    if (IS_LONG) {
-      List<String> flags = starting.command().subList(1, starting.command().indexOf("-jar"));
-      flags.clear();
-      flags.addAll(JAVA_FLAGS);
-    }
+    List<String> flags = starting.command().subList(1, starting.command().indexOf("-jar"));
+    flags.clear();
+    flags.addAll(JAVA_FLAGS);
     nodes.add(new JarNode(starting));
     return nodes.get(nodes.size() - 1);
   }

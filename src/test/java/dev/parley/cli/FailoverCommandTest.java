@@ -14,9 +14,11 @@ import dev.parley.protocol.Terms;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class FailoverCommandTest {
 
   @TempDir private Path directory;

@@ -204,6 +204,7 @@ class FatJarIT {
   }
 
   @Test
+  @Tag("smoke")
   void two_users_talk() throws Exception {
     String alice = run("key", "new", "--light", "--key", "a.json").out().lines().toList().get(0);
     String bob = Shell.newKey(directory.resolve("b.json"), PASSPHRASE);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lines with which the page on libp2p lets others take part. */
-@Tag("slow")
 @ExtendWith(VertxExtension.class)
+@Tag("release")
 class ForeignPeerIT {
 
   @TempDir private Path directory;

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client that the documentation builds works as it is printed, and so do its example files. */
-@Tag("slow")
 @Order(2)
+@Tag("release")
 class GuideIT {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/build/client.md");

@@ -78,9 +78,7 @@ public final class Jar {
       return List.of(given.split(" "));
     }
     List<String> flags = new ArrayList<>(BRIEF);
-    // At a fixed address, the archive is used without copying and adjusting it.
-    flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
-    flags.add("-XX:SharedArchiveFile=" + ClassArchive.FILE);
+    flags.addAll(ClassArchive.flags());
     return flags;
   }
 

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code chat send} and {@code chat save} lose their connection three times: by itself, with the
  * node killed, and with the command killed. The property {@code parley.file.mb} sets the size.
  */
-@Tag("soak")
-@Tag("slow")
+@Tag("release")
 class KilledTransferIT {
 
   private static final int MEGABYTES = Integer.getInteger("parley.file.mb", 20);

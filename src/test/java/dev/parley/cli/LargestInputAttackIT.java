@@ -73,8 +73,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * as {@code -Dparley.attack.seconds} says, until each kind has got through and a group is frozen.
  */
 @Isolated("it keeps every core busy")
-@Tag("slow")
-@Tag("soak")
+@Tag("release")
 class LargestInputAttackIT {
 
   private static final int SECONDS = Integer.getInteger("parley.attack.seconds", 300);

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Listed groups and links with approval, in the terminal. */
+@Tag("slow")
 class ListedGroupCommandsTest {
 
   private static final String PASSPHRASE = "correct horse";

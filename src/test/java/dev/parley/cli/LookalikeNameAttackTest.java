@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mallory gives himself names with which he could be taken for Bob, or for Alice herself. */
+@Tag("slow")
 class LookalikeNameAttackTest {
 
   @TempDir private Path directory;

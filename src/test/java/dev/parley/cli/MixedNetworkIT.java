@@ -38,8 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes among peers in Go, Rust and JavaScript, some of which die, freeze and connect twice, while
  * users write short and long texts. For so many seconds as {@code -Dparley.mixed.seconds} says.
  */
-@Tag("soak")
-@Tag("slow")
+@Tag("release")
 class MixedNetworkIT {
 
   private static final int SECONDS = Integer.getInteger("parley.mixed.seconds", 180);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Random nodes die while all are written to: nothing that was committed is lost anywhere. {@code
  * -Dparley.kills} sets the number of kills.
  */
-@Tag("slow")
 @Order(2)
+@Tag("smoke")
 class NetworkKillIT {
 
   private static final int KILLS = Integer.getInteger("parley.kills", 2);

@@ -27,8 +27,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * else. If the build runs as root, this repeats the tests of the launcher and the commands as the
  * user "nobody".
  */
-@Tag("slow")
-@Tag("soak")
+@Tag("release")
 @Order(1)
 class OrdinaryUserIT {
 

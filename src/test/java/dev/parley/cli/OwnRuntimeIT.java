@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The program with a Java runtime of its own, as the archive, the package and the image have it.
  */
-@Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("release")
 class OwnRuntimeIT {
 
   private static final String JAR = System.getProperty("parley.jar", "target/parley.jar");

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The commands of the guides work as they are printed, except for ports and placeholders. Those for
  * the Debian package are run by the scripts in {@code src/test/debian}.
  */
-@Tag("slow")
-@Tag("soak")
+@Tag("release")
 class ShellGuidesIT {
 
   private static final String README = "../../../../README.md";

@@ -20,12 +20,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client without an event loop: every future that it returns is complete. */
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
 class BlockingClientTest {
 
   @TempDir private Path data;

@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first node keeps its connections open, and answers nothing any more. */
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
 class HangingNodeTest {
 
   private volatile boolean hangs;

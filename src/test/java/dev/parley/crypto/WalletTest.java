@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class WalletTest {
 
   private static final char[] PASSPHRASE = "correct horse, bättery".toCharArray();
@@ -97,7 +98,6 @@ class WalletTest {
   }
 
   @Test
-  @Tag("slow")
   void a_wallet_of_another_program_opens() {
     SigningKey opened = open(SCRYPT.formatted(262144, 8, 1), "test!");
 

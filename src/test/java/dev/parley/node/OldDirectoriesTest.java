@@ -37,6 +37,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node starts on a data directory of each format that it supports, and has all its data. */
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
 class OldDirectoriesTest {
 
   private static final int FIRST_FORMAT = 9;

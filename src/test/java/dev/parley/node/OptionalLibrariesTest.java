@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Parley in a program that lacks some of its optional dependencies. */
+@Tag("slow")
 class OptionalLibrariesTest {
 
   @TempDir private Path directory;

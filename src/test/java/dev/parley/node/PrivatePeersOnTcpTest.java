@@ -21,12 +21,14 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes of a private network, which find each other without settings. */
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
 class PrivatePeersOnTcpTest {
 
   private static final int PEOPLE = 100;

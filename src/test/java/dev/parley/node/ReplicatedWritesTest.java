@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client writes with {@link WriteConcern#REPLICATED} to whole nodes. */
+@Tag("slow")
 class ReplicatedWritesTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -30,10 +30,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node repeats at another node of the network what a user has signed for it. */
+@Tag("slow")
 class SiblingAttackTest {
 
   private static final AtomicLong LATER_MS = new AtomicLong();

@@ -1,16 +1,15 @@
 package dev.parley.protocol;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import org.junit.jupiter.api.Tag;
 
 /**
- * The decoders under Jazzer, one target a run:
- *
- * <pre>JAZZER_FUZZ=1 mvn test -Dtest='DecoderFuzz#any_bytes_are_a_canonical_message_or_refused'
- * </pre>
+ * The decoders under Jazzer. {@code .ci/fuzz MINUTES decoders} runs them.
  *
  * <p>Its name keeps it out of ordinary runs: Jazzer rewrites all classes that its machine loads,
  * and would take the connections of other tests in it for attacks.
  */
+@Tag("fuzz")
 public class DecoderFuzz {
 
   @FuzzTest(maxDuration = "60s")

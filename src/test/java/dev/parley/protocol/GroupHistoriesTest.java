@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * What the group rules promise, in random histories with hostile users and nodes. More of them:
  * {@code mvn test -Dtest=GroupHistoriesTest -Dparley.histories=100000}.
  */
+@Tag("slow")
 class GroupHistoriesTest {
 
   private static final int HISTORIES =
@@ -42,7 +43,6 @@ class GroupHistoriesTest {
   }
 
   @Test
-  @Tag("slow")
   void all_invariants_hold_in_random_histories() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       GroupWorld world = new GroupWorld(seed, START, 10 + seed % 60);
@@ -58,7 +58,6 @@ class GroupHistoriesTest {
   }
 
   @Test
-  @Tag("slow")
   void links_and_nodes_follow_the_rules_in_random_histories() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       GroupWorld world = GroupWorld.withLinks(seed, START, 10 + seed % 90);

@@ -2,6 +2,7 @@ package dev.parley.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Fuzz;
 import dev.parley.TestSize;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
@@ -38,6 +39,16 @@ class NetworkSimulationTest {
   void a_private_network_converges_after_links_removals_and_purges(long seed) {
     SimulationResult result = Simulation.run(seed, OPTIONS.withPrivate(true));
     assertThat(result.passed()).as(result.toString()).isTrue();
+  }
+
+  @Test
+  @Tag("fuzz")
+  void networks_with_fresh_seeds_converge() {
+    Fuzz.forEachSeed(
+        seed -> {
+          a_network_converges_after_faults(seed);
+          a_private_network_converges_after_links_removals_and_purges(seed);
+        });
   }
 
   @Test

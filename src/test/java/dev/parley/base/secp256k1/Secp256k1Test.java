@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class Secp256k1Test {
 
   private static final int SIGNED = TestSize.of(500, 2_000);
@@ -32,7 +33,6 @@ class Secp256k1Test {
   private final Secp256k1 portable = new BouncySecp256k1();
 
   @Test
-  @Tag("slow")
   void native_and_portable_agree_on_keys_signatures_and_signers() {
     Random random = new Random(1);
     for (int i = 0; i < SIGNED; i++) {
@@ -52,7 +52,6 @@ class Secp256k1Test {
   }
 
   @Test
-  @Tag("slow")
   void native_and_portable_agree_on_corrupted_signatures() {
     Random random = new Random(2);
     int nobody = 0;

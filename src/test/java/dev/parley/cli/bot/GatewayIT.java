@@ -110,6 +110,7 @@ class GatewayIT {
   }
 
   @Test
+  @Tag("smoke")
   void a_program_hears_people_and_answers_them() throws IOException {
     RunningBot bot = readyBot("Echo");
     long chat = bot.chatId("Alerts");

@@ -27,10 +27,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the gateway has accepted arrives once, wherever its first run has stopped. */
+@Tag("slow")
 class SendQueueTest {
 
   @TempDir private Path directory;

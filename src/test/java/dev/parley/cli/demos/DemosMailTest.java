@@ -17,12 +17,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server forgets what it has sent; the commands of {@code parley demos} must not. */
-@Tag("slow")
 class DemosMailTest {
 
   @TempDir static Path directory;

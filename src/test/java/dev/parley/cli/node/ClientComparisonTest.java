@@ -20,11 +20,13 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that serves the web client of this program, and may change something on the way. */
+@Tag("slow")
 class ClientComparisonTest {
 
   private static final NodeId NODE = new RandomRecords(1).message().signed().origin();

@@ -41,12 +41,14 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody hands an operator an export file that was made or changed to do harm. */
 @ExtendWith(VertxExtension.class)
+@Tag("slow")
 class ImportAttackTest {
 
   @TempDir private Path directory;

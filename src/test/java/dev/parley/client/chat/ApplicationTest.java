@@ -28,10 +28,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an application does with a chat client, through the stable API alone. */
+@Tag("slow")
 class ApplicationTest {
 
   @TempDir private Path directory;

@@ -15,12 +15,10 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What others write can't become markup in an exported page. */
-@Tag("slow")
 class ExportInjectionAttackTest {
 
   @Test

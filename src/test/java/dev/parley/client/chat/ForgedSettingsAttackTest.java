@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Others try to change what a user's devices agree on. */
+@Tag("slow")
 class ForgedSettingsAttackTest {
 
   @TempDir private Path directory;

@@ -16,9 +16,11 @@ import dev.parley.protocol.Address;
 import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LoaderTest {
 
   private final SigningKey alice = SigningKey.random();

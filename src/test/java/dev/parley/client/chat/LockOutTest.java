@@ -29,10 +29,12 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Dora's phone is stolen, and she goes on with a new key. */
+@Tag("slow")
 class LockOutTest {
 
   @TempDir private Path directory;

@@ -34,10 +34,12 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each member of a full group votes. Allocated memory measures the work, on any machine. */
+@Tag("slow")
 class ManyVotesTest {
 
   private static final long NOW = Staged.NOON;

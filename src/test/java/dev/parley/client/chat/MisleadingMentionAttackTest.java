@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sender puts words under a mention that are not the name of the user whom it mentions. */
+@Tag("slow")
 class MisleadingMentionAttackTest {
 
   @TempDir private static Path directory;

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that a user interface sends through a {@link ChatModel}. */
+@Tag("slow")
 class ModelFilesTest {
 
   @TempDir private static Path directory;

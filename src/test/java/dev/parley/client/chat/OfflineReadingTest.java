@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A device shows what it has stored, whatever the node has lost and whether it answers. */
+@Tag("slow")
 class OfflineReadingTest {
   /** Nobody listens there. */
   private static final URI NOWHERE = URI.create("http://127.0.0.1:9");

@@ -32,10 +32,12 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pictures of people and groups reach others, unless they could harm a decoder. */
+@Tag("slow")
 class ProfilePictureAttackTest {
 
   private static final byte[] PICTURE = png(512, 512, "IDAT", 4_000);

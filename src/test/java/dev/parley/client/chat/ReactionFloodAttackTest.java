@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member sends 10 000 reactions to one message. */
+@Tag("slow")
 class ReactionFloodAttackTest {
 
   @Test
-  @Tag("slow")
   void one_reaction_counts_and_the_other_messages_are_unharmed(@TempDir Path directory) {
     try (Chatters chatters = new Chatters(directory)) {
       User alice = chatters.user();

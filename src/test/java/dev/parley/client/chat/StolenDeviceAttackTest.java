@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thief has Dora's key, and tries to keep what it gives. */
+@Tag("slow")
 class StolenDeviceAttackTest {
 
   @TempDir private Path directory;

@@ -32,10 +32,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Alice's node wants her list of conversations to show what her friends never wrote there. */
+@Tag("slow")
 class ForgedInboxAttackTest {
 
   private static final String LIE = "Pay to my new account";

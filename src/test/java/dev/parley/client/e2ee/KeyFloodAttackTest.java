@@ -22,10 +22,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mallory floods a group with grants, key requests and identities, malformed or not. */
+@Tag("slow")
 class KeyFloodAttackTest {
 
   private static final int FLOOD = TestSize.of(60, 2_000);

@@ -37,12 +37,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Missing keys come without anybody doing more than reading. Each step is a new run of the program.
  */
+@Tag("slow")
 class MissingKeysTest {
 
   private static final String WAITING = "[" + Protection.Reason.WAITING + "]";

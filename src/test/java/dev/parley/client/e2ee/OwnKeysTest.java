@@ -24,10 +24,12 @@ import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys of a user over time and on several devices. */
+@Tag("slow")
 class OwnKeysTest {
 
   @TempDir private Path data;

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Run it with {@code -Dparley.file.mb=100} for a large file. */
+@Tag("slow")
 class BrokenConnectionTest {
 
   private static final int MEGABYTES = Integer.getInteger("parley.file.mb", 8);

@@ -43,10 +43,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Listed groups, links with approval and lost joins, in the Java client. */
+@Tag("slow")
 class ListedGroupsClientTest {
 
   @TempDir private Path directory;

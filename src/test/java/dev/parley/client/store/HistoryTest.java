@@ -18,8 +18,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class HistoryTest {
   private final Chatter ann = Chatter.create();
   private final Chatter bob = Chatter.create();

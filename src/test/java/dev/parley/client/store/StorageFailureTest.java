@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A kill, a full disk and a damaged file lose no key without saying so. */
+@Tag("slow")
 class StorageFailureTest {
   private static final Bytes SECRET = Bytes.of(new byte[] {1, 2, 3});
 
@@ -144,7 +145,6 @@ class StorageFailureTest {
   }
 
   @Test
-  @Tag("slow")
   void two_programs_write_at_once_and_a_kill_loses_nothing_that_was_stored() throws Exception {
     for (int round = 1; round <= 4; round++) {
       Process other =

@@ -15,11 +15,13 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two hosts that dial each other at once end up with one connection, and no stream breaks. */
+@Tag("slow")
 class SimultaneousDialTest {
 
   private static final String ECHO = "/echo/1.0.0";

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One connection with js-libp2p, whoever dialled, with either kind of key, and what runs on it. */
-@Tag("slow")
+@Tag("release")
 class JsConnectionIT {
 
   /** Far more than a window, so that both sides must give it back. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Topics that are shared with js-libp2p. */
-@Tag("slow")
+@Tag("release")
 class JsGossipIT {
 
   private static final String TOPIC = "parley-interop";

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Connections on which nothing is said live on. The test waits, so it runs beside the others. */
 @Order(1)
-@Tag("slow")
-@Tag("soak")
+@Tag("release")
 class JsIdleIT {
 
   /** Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Peers find each other through one that knows both, whichever of them are js-libp2p. */
-@Tag("slow")
+@Tag("release")
 class JsKademliaIT {
 
   private final Peers peers = new Peers();

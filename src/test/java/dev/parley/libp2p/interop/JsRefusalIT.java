@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Peers that are not who they should be get no connection. */
-@Tag("slow")
+@Tag("release")
 class JsRefusalIT {
 
   private final Peers peers = new Peers();

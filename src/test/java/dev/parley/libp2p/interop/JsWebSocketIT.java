@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host of ours dials a WebSocket on which js-libp2p listens. */
-@Tag("slow")
+@Tag("release")
 class JsWebSocketIT {
 
   private static final long BYTES = 4 << 20;

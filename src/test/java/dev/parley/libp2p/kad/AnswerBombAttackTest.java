@@ -10,9 +10,11 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Answers that are too large, too many, too slow, or endless. */
+@Tag("slow")
 class AnswerBombAttackTest {
 
   private final Cluster cluster = new Cluster(14);

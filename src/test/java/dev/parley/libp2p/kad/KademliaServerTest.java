@@ -7,11 +7,13 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a node answers. */
+@Tag("slow")
 class KademliaServerTest {
 
   private final Cluster cluster = new Cluster(11);

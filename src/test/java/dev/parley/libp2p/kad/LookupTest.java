@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class LookupTest {
 
   static LongStream seeds() {
@@ -23,7 +24,6 @@ class LookupTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @Tag("slow")
   void every_lookup_among_a_thousand_finds_the_closest_k(long seed) {
     Swarm swarm = new Swarm(seed, 1_000);
     for (int i = 0; i < 20; i++) {
@@ -38,7 +38,6 @@ class LookupTest {
 
   @ParameterizedTest
   @ValueSource(ints = {100, 400, 1_600})
-  @Tag("slow")
   void the_number_of_queries_grows_with_the_logarithm_of_the_network(int size) {
     Swarm swarm = new Swarm(5, size);
     int queries = 0;

@@ -6,9 +6,11 @@ import dev.parley.Copy;
 import dev.parley.libp2p.sim.Cluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers that ask and ask: on one stream, on many, under many names, without reading. */
+@Tag("slow")
 class RequestFloodAttackTest {
 
   private static final RequestRate RATE = KademliaOptions.DEFAULT.requests();

@@ -9,9 +9,11 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Random;
 import org.bouncycastle.util.BigIntegers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers with the library and peers without it must agree about everything. */
+@Tag("slow")
 class DerEcdsaTest {
 
   private final Random random = new Random(Fuzz.SEED);

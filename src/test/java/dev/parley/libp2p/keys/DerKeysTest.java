@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Keys that other hosts have and ours do not. */
+@Tag("slow")
 class DerKeysTest {
 
   private static final byte[] MESSAGE = "message".getBytes(StandardCharsets.UTF_8);
 
   @ParameterizedTest
-  @Tag("slow")
   @CsvSource({
     "RSA, RSA, 2048, SHA256withRSA",
     "RSA, RSA, 4096, SHA256withRSA",

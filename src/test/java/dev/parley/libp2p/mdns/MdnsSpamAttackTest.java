@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Somebody on the local network, or pretending to be, says and asks far too much. */
+@Tag("slow")
 class MdnsSpamAttackTest {
 
   private static final String SERVICE = MdnsOptions.DEFAULT.service();

@@ -7,9 +7,11 @@ import dev.parley.libp2p.sim.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many peers that never read make the host queue something else for each of them. */
+@Tag("slow")
 class FullOutboxesAttackTest {
 
   private static final int BUDGET = 2 << 20;

@@ -9,9 +9,11 @@ import dev.parley.libp2p.sim.SimOptions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole hosts with real streams, in virtual time. */
+@Tag("slow")
 class HostNetworkTest {
 
   private static final int COUNT = 30;

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many peers send messages faster than they are validated. */
+@Tag("slow")
 class ValidationFloodAttackTest {
 
   private static final int BUDGET = 4 << 20;

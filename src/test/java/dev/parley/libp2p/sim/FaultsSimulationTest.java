@@ -3,13 +3,13 @@ package dev.parley.libp2p.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
+import dev.parley.Fuzz;
 import dev.parley.TestSize;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +32,9 @@ class FaultsSimulationTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("fuzz")
   void after_faults_of_all_kinds_every_message_reaches_every_host_with_many_seeds() {
-    LongStream.range(1_000, 1_200).forEach(seed -> new Run(seed).play());
+    Fuzz.forEachSeed(seed -> new Run(seed).play());
   }
 
   private static final class Run {

@@ -83,7 +83,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("release")
   void every_message_reaches_four_thousand_hosts() {
     GossipWorld world = world(11, INTERNET, 4_000, 20);
     world.chatter(40, 300, 20_000);
@@ -118,7 +118,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("release")
   void a_thousand_hosts_repeat_their_history() {
     SimOptions lossy = LINKS_OF_50_MILLIS.withLoss(0.01);
     assertThat(history(7, lossy, 1_000, 20)).isEqualTo(history(7, lossy, 1_000, 20));
@@ -138,7 +138,7 @@ class GossipSimulationTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("release")
   void messages_arrive_during_an_hour_of_churn() {
     churn(3_600);
   }

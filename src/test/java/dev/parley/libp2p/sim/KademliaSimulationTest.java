@@ -45,7 +45,7 @@ class KademliaSimulationTest {
 
   /** Nobody keeps more than a few of the connections that lookups open. */
   @Test
-  @Tag("soak")
+  @Tag("release")
   void a_thousand_hosts_with_few_connections_find_each_other_through_one() {
     discovery(1_000, ConnectionLimits.DEFAULT.withConnections(30, 60, 200));
   }

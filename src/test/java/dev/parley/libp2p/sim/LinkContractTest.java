@@ -16,10 +16,12 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every link does, whatever network it belongs to. */
+@Tag("slow")
 class LinkContractTest {
 
   /** More than the buffers of two sockets take. */

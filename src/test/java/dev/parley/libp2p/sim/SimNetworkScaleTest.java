@@ -11,8 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
-@Tag("soak")
+@Tag("release")
 class SimNetworkScaleTest {
 
   private static final int MACHINES = 1_000;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One session of the original signaling client with this server and this client, in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("release")
 class OriginalDemosClientIT {
 
   private static final BlockingQueue<String> ARRIVED = new LinkedBlockingQueue<>();

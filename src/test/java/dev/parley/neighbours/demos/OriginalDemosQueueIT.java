@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * once they are connected, and send one message right after the other.
  */
 @Order(1)
-@Tag("slow")
+@Tag("release")
 class OriginalDemosQueueIT {
 
   private static final int RUNS = TestSize.of(2, 20);

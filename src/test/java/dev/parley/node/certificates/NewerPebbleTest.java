@@ -16,10 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks. {@code
- * .ci/all pebble} runs it.
+ * .ci/release-tests pebble} runs it.
  */
-@Tag("slow")
-@Tag("soak")
+@Tag("release")
 class NewerPebbleTest {
 
   private static final Duration SHORT = Duration.ofHours(160);

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A stranger begins requests to a node on an application's server, and never finishes them. Each
  * would keep a part of the node's memory, until nobody else is served.
  */
+@Tag("slow")
 class AbandonedRequestAttackTest {
 
   private final HttpLimits impatient =

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of others before the API: a generated client, and the reference in a browser. */
-@Tag("slow")
 @Order(1)
+@Tag("release")
 class ApiClientsTest {
 
   private static final Path WEB = Path.of("src", "main", "resources").toAbsolutePath();

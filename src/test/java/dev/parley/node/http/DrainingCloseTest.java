@@ -8,9 +8,11 @@ import dev.parley.node.TestNetwork;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DrainingCloseTest {
 
   /** The command does this on SIGTERM, and so may a program that embeds a node. */

@@ -31,10 +31,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An admin floods a group with ops that count, until the node cannot replay it. */
+@Tag("slow")
 class FrozenGroupAttackTest {
 
   private static final ChatKind GROUP = ChatKind.GROUP;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Input above the limits is refused before it takes memory. */
+@Tag("slow")
 class LargeInputAttackTest {
 
   private final FaultyStore store = new FaultyStore();
@@ -102,7 +103,6 @@ class LargeInputAttackTest {
   }
 
   @Test
-  @Tag("slow")
   void many_bodies_at_once_have_a_limit_together() {
     List<RawConnection> senders = new ArrayList<>();
     try {
@@ -126,7 +126,6 @@ class LargeInputAttackTest {
   }
 
   @Test
-  @Tag("slow")
   void thousands_of_pipelined_requests_are_answered_one_by_one() {
     try (RawConnection connection = new RawConnection(node.port())) {
       String last = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";

@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stranger tries to fill the disk of an open node, with a new key for each message. */
+@Tag("slow")
 class ManyKeysAttackTest {
 
   private static final String LARGE = "x".repeat(60_000);

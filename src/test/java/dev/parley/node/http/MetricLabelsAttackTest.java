@@ -9,9 +9,11 @@ import dev.parley.node.bus.network.NetworkState.Peer;
 import dev.parley.node.http.monitor.NetworkMetrics;
 import java.time.InstantSource;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients with made-up paths and peers with made-up ids cannot fill the metrics. */
+@Tag("slow")
 class MetricLabelsAttackTest {
 
   private final FaultyStore store = new FaultyStore();

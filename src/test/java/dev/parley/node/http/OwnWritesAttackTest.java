@@ -31,6 +31,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The header that makes a request wait for a record, used honestly, to probe for the records of
  * others, and to tie up the node. A request that waits shows itself by a query to the peers.
  */
+@Tag("slow")
 class OwnWritesAttackTest {
 
   private static final NodeId SIBLING =

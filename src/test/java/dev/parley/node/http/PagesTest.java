@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages and files for browsers. */
+@Tag("slow")
 class PagesTest {
 
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"#:]+)[\"#]");

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All clients come back at the same moment, as after a restart, and some are gone again. */
+@Tag("slow")
 class ReturningStreamsAttackTest {
 
   private static final int CLIENTS = 500;

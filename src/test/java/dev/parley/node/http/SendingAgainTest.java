@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that got no response to a write repeats it an hour later. */
+@Tag("slow")
 class SendingAgainTest {
 
   private static final Duration HOUR = Duration.ofHours(1);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients open event streams and do not read them. */
+@Tag("slow")
 class UnreadStreamAttackTest {
 
   private final RandomRecords random = new RandomRecords(1);
@@ -73,7 +74,6 @@ class UnreadStreamAttackTest {
   }
 
   @Test
-  @Tag("slow")
   void clients_that_do_not_read_are_disconnected_and_others_are_served() {
     List<TestStream> unread = new ArrayList<>();
     try (TestNode node = node(Duration.ofSeconds(1), 4 << 20)) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Records that go over the mesh between a node and foreigners. */
-@Tag("slow")
+@Tag("release")
 class ForeignGossipIT {
 
   private final Users users = new Users();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Records as somebody makes them who has the description and no code of ours. */
-@Tag("slow")
+@Tag("release")
 class ForeignRecordsIT {
 
   private static final Path VECTORS = Path.of("src/test/resources/vectors/protocol-v1.json");

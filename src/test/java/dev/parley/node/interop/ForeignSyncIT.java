@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node and a foreigner compare what they hold: each asks, each answers, in both versions. */
-@Tag("slow")
 @Order(2)
+@Tag("release")
 class ForeignSyncIT {
 
   private static final long HOUR = 3_600_000;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** js-libp2p dials the HTTP port of a node that has no other. */
-@Tag("slow")
+@Tag("release")
 class ForeignWebSocketIT {
 
   private static final int MESSAGES = 80;

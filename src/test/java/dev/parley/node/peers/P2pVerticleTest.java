@@ -24,13 +24,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verticles that exchange records with peers, started and stopped one by one. */
-@Tag("slow")
 @ExtendWith(VertxExtension.class)
 class P2pVerticleTest {
 

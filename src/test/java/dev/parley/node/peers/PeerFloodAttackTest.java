@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer brings an open node more than its limit, which is 1 KiB a second after 600 KiB here. */
+@Tag("slow")
 class PeerFloodAttackTest {
 
   private static final String TEXT = "x".repeat(10 << 10);

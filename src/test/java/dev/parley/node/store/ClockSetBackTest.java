@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What was written while the clock was ahead does not hold up what is written afterwards. */
+@Tag("slow")
 class ClockSetBackTest {
 
   private static final long HOUR = Duration.ofHours(1).toMillis();

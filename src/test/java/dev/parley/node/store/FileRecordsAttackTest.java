@@ -30,11 +30,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
 /** A member of a private network signs records of files that are meant to do harm. */
+@Tag("slow")
 class FileRecordsAttackTest {
 
   private static final long QUOTA = 1_000_000;

@@ -24,10 +24,12 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People with nodes of their own, who sign whatever they like, want to rule a group. */
+@Tag("slow")
 class GroupTakeoverAttackTest {
 
   @TempDir Path directory;

@@ -30,11 +30,13 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
 /** Which files are live, who may read them, and when the store says that they have changed. */
+@Tag("slow")
 class LiveFilesTest {
 
   @TempDir Path directory;

@@ -26,10 +26,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody in a private network writes ops without end. */
+@Tag("slow")
 class ManyOpsAttackTest {
 
   private static final Terms PICTURE = Terms.NONE.with(Term.PICTURE, Bytes.of(new byte[5_100]));

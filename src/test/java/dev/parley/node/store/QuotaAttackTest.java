@@ -37,10 +37,12 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member of a private network tries to fill the disk, with each kind of record. */
+@Tag("slow")
 class QuotaAttackTest {
 
   private static final long QUOTA = 200_000;

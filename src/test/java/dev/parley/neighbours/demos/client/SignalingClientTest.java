@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class SignalingClientTest {
 
   private static final ProofKeys ALICE = ProofKeys.fromMaster(new byte[32]);
@@ -360,7 +361,6 @@ class SignalingClientTest {
 
   /** More than the client reads ahead, and slower than servers wait for the end of a connection. */
   @Test
-  @Tag("slow")
   void messages_sent_before_the_close_arrive_at_a_slow_listener_too() {
     List<String> sent =
         IntStream.range(0, 300).mapToObj(number -> number + " ".repeat(10_000)).toList();
@@ -454,7 +454,6 @@ class SignalingClientTest {
   }
 
   @Test
-  @Tag("slow")
   void an_unresponsive_server_is_disconnected() {
     server.registering((socket, frame) -> socket.pause());
     SignalingClient watchful =

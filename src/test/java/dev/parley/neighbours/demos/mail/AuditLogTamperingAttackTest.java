@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDBException;
 
 /** Somebody who can write the node's files, and does not have its key, changes the log. */
+@Tag("slow")
 class AuditLogTamperingAttackTest {
 
   /** Each was posted alone, and so is signed alone. */

@@ -8,11 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Attack: keys and signatures of another algorithm, of another length, or damaged. */
+@Tag("slow")
 class HostileProofAttackTest {
 
   private static final byte[] MESSAGE = "a message".getBytes(StandardCharsets.UTF_8);

@@ -27,11 +27,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An overloaded node refuses requests, and says when to try again. */
+@Tag("slow")
 class OverloadTest {
 
   private final FaultyStore store = new FaultyStore();

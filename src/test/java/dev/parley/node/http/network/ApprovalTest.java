@@ -26,10 +26,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who comes by a link with approval waits until an admin adds them. */
+@Tag("slow")
 class ApprovalTest {
 
   @TempDir private Path directory;

@@ -50,10 +50,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Listed groups at the node that maintains them, with the attacks on them. */
+@Tag("slow")
 class ListedGroupsTest {
 
   @TempDir private static Path directory;

@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thief, or a member, tries to get around a lock-out or to misuse one. */
+@Tag("slow")
 class StolenKeyAttackTest {
 
   @TempDir private Path directory;

@@ -25,10 +25,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A key leaves the network, and its successor comes in. */
+@Tag("slow")
 class SuccessorsTest {
 
   @TempDir private Path directory;

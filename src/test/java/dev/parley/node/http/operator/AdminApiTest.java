@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees and does. Every response is also checked against openapi.json. */
+@Tag("slow")
 class AdminApiTest {
 
   private final SigningKey key = SigningKey.random();

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of subscriptions, of one user or of many who are one. */
+@Tag("slow")
 class SubscriptionFloodAttackTest {
 
   private static final long NOW = TimeUnit.DAYS.toMillis(20_000);

@@ -3,9 +3,11 @@ package dev.parley.node.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that changes its key all the time cannot fill the memory of the rate limiter. */
+@Tag("slow")
 class RateLimitKeysAttackTest {
 
   private final AtomicLong now = new AtomicLong();

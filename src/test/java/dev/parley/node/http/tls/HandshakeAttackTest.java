@@ -23,10 +23,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Attacks on TLS, most of them before Vert.x knows of the connection. */
+@Tag("slow")
 class HandshakeAttackTest {
 
   private static final String ATTACKER = "127.0.0.2";

@@ -26,12 +26,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The attacks that HTTP/2 adds. After each, the node has its memory back and serves others. */
+@Tag("slow")
 class Http2AttackTest {
 
   private static final String ATTACKER = "127.0.0.2";

@@ -29,10 +29,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All times are virtual, and so exact. */
+@Tag("slow")
 class ConfirmerTest {
 
   private static final Timed IN_ONE_ROUND_TRIP = new Timed(REPLICATED, ROUND_TRIP_MS);

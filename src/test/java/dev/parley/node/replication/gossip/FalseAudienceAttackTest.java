@@ -20,12 +20,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stranger tells a hub that it sends its records to the nodes behind the hub itself. */
-@Tag("slow")
 class FalseAudienceAttackTest {
 
   private static final long FEW_LINKS_MILLIS = 250;

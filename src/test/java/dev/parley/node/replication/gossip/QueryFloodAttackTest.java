@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Small questions with large answers, and answers that silence those who know more. */
+@Tag("slow")
 class QueryFloodAttackTest {
 
   private static final int LARGE = 40_000;

@@ -18,11 +18,13 @@ import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class RangeSyncTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers that answer late, or little, to keep a node from those that would answer. */
+@Tag("slow")
 class SlowAnswerAttackTest {
 
   private static final int MESSAGES = 200;

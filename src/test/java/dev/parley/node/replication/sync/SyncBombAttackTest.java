@@ -16,6 +16,7 @@ import dev.parley.protocol.RawCbor;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames that are legal in length and would be large to read. */
+@Tag("slow")
 class SyncBombAttackTest {
 
   /** What reading a frame of 16 MiB may allocate, the frame itself not counted. */

@@ -22,9 +22,11 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions over streams between hosts, in virtual time. */
+@Tag("slow")
 class SyncProtocolTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;

@@ -20,12 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When nodes compare themselves, and that they hold the same afterwards. */
-@Tag("slow")
 class SyncTest {
 
   private static final long MINUTE = 60_000;

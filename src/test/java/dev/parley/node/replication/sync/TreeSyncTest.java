@@ -6,10 +6,12 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class TreeSyncTest {
 
   private static final long NOW = 1_767_225_600_000L + 12 * 3_600_000L;

@@ -18,14 +18,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A peer sends a real node the right list, and then pieces of the right length with other bytes.
  */
-@Tag("slow")
 class WrongPieceFromPeerAttackTest {
 
   private final Vertx vertx = Vertx.vertx();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
+@org.junit.jupiter.api.Tag("slow")
 class ArrivalIndexTest {
 
   private static final Hash KEY = Hash.of(new byte[Hash.LENGTH]);

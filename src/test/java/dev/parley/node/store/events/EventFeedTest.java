@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
+@org.junit.jupiter.api.Tag("slow")
 class EventFeedTest {
 
   @TempDir Path directory;

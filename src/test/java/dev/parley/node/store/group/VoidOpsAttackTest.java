@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A peer pushes more ops into a group than fit in memory. They must neither freeze the group nor
  * reach its clients, also in an open network.
  */
+@Tag("slow")
 class VoidOpsAttackTest {
 
   private static final int MAX_OPS = 100;

@@ -41,10 +41,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What each kind of purge takes, and what it leaves. */
+@Tag("slow")
 class PurgeTest {
 
   private static final Terms STRANGERS = Terms.NONE.with(Term.STRANGERS);

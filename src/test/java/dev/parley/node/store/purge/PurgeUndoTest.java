@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The copies of purged records, and how they come back. */
+@Tag("slow")
 class PurgeUndoTest {
 
   private static final Terms OF_BEN = Terms.NONE.with(Term.AUTHORS, BEN);

@@ -6,10 +6,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One sender wants to fill the store with letters to people who never come. */
+@Tag("slow")
 class OfflineQuotaAttackTest {
 
   private static final int LIMIT = 200;

@@ -7,10 +7,12 @@ import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.TestSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One sender fills the store with messages for people who never come. */
+@Tag("slow")
 class OfflineQuotaAttackTest {
 
   @TempDir private Path data;

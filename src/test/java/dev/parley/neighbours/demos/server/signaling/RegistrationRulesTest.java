@@ -11,10 +11,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a registration must prove, in both modes (specification G). */
+@Tag("slow")
 class RegistrationRulesTest {
 
   private static final SignalingServerOptions STRICT =

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody lets messages be delivered and never proves to have them. */
+@Tag("slow")
 class UnprovenDeliveryAttackTest {
 
   private static final String MUCH = "x".repeat(50_000);
@@ -29,7 +30,6 @@ class UnprovenDeliveryAttackTest {
   }
 
   @Test
-  @Tag("slow")
   void a_client_that_answers_no_ping_gets_a_few_messages_and_is_disconnected() {
     SocketLimits limits =
         Copy.with(

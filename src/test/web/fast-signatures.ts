@@ -1,5 +1,5 @@
 /**
- * The curve of the engine, with two shortcuts that save a third of a history's time. The signatures are valid, and the
+ * The curve of the engine, with two shortcuts that save a third of a test's time. The signatures are valid, and the
  * nodes verify them. But all have one nonce, so any two of them give away the key.
  */
 import { secp256k1 as curve } from '@noble/curves/secp256k1.js';

@@ -1,9 +1,9 @@
-# Runs each part of .ci/all on a machine of its own.
-name: Nightly
+# Runs each part of .ci/release-tests on a machine of its own.
+name: Release tests
 
 on:
   schedule:
-    - cron: "17 1 * * *"
+    - cron: "17 1 * * 0"
   workflow_dispatch:
 
 permissions:
@@ -25,14 +25,13 @@ jobs:
           persist-credentials: false
       - id: list
         run: |
-          parts=$(.ci/all --list | jq --raw-input --null-input --compact-output '[inputs]')
+          parts=$(.ci/release-tests --list | jq --raw-input --null-input --compact-output '[inputs]')
           echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
   part:
     name: ${{ matrix.part }}
     needs: list
     runs-on: ubuntu-24.04
-    # Each part has a shorter limit in .ci/all.
     timeout-minutes: 320
     strategy:
       fail-fast: false
@@ -49,18 +48,17 @@ jobs:
           distribution: temurin
           java-version: 25
       # Some tests of these parts need root.
-      - if: matrix.part == 'soak' || matrix.part == 'large'
-        run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/all "$PART"
-      - if: matrix.part != 'soak' && matrix.part != 'large'
-        run: .ci/all "$PART"
+      - if: matrix.part == 'java' || matrix.part == 'large'
+        run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/release-tests "$PART"
+      - if: matrix.part != 'java' && matrix.part != 'large'
+        run: .ci/release-tests "$PART"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: reports-${{ matrix.part }}
           path: |
             target/*-reports
-            target/one-test/*-reports
-            target/coverage/java
-            target/coverage/engine
+            target/incremental/*-reports
+            target/tiers
           if-no-files-found: ignore
           retention-days: 14

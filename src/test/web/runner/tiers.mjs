@@ -1,0 +1,36 @@
+// Assigns each test file to a tier. docs/internals/testing.md describes the tiers.
+
+/** Selected by measured cost: `.ci/run` must stay within eight minutes on two cores. */
+const GATE = [
+  'api',
+  'attacks',
+  'browser/smoke',
+  'content',
+  'encryption',
+  'file-format',
+  'forgeries',
+  'group',
+  'history-shrink',
+  'invitations',
+  'key-rules',
+  'languages',
+  'markdown',
+  'protocol',
+  'replacement-links',
+  'roster',
+  'schema',
+  'stories',
+  'talk',
+  'wait',
+  'words',
+];
+
+const RELEASE = ['browser/bot-programs', 'browser/firefox-webkit', 'browser/large-video'];
+
+export const LISTED = [...GATE, ...RELEASE];
+
+export function tierOf(name) {
+  if (GATE.includes(name)) return 'gate';
+  if (RELEASE.includes(name)) return 'release';
+  return name.startsWith('fuzz/') ? 'fuzz' : 'slow';
+}
