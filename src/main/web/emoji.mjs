@@ -43,6 +43,7 @@ export const emojiList = {
     const known = [...new Set(all)].filter(language => existsSync(pathOf(language)));
     const imports = known.map(language => `import ${language}_ from 'emoji-list:${language}';`);
     const urls = known.map(language => `${language}: ${language}_`);
+    const lists = new Map(known.map(language => [language, JSON.stringify(listEmoji(language))]));
     // The path gives a file its name, and tells the build whose licence to list.
     build.onResolve({ filter: /^emoji-list(:|$)/ }, ({ path }) => ({
       path: `node_modules/emojibase-data/${path}/emoji.json`,
@@ -51,7 +52,7 @@ export const emojiList = {
     }));
     build.onLoad({ filter: /./, namespace: 'emoji' }, ({ pluginData: language }) =>
       language
-        ? { contents: JSON.stringify(listEmoji(language)), loader: 'file' }
+        ? { contents: lists.get(language), loader: 'file' }
         : { contents: `${imports.join('')} export default { ${urls.join()} };` },
     );
   },

@@ -62,32 +62,40 @@ export function readLanguages(folder = FOLDER) {
   });
 }
 
+/** Returns what esbuild loads for each module, by its name. */
+function languageModules() {
+  const all = readLanguages();
+  const [english, ...translations] = all;
+  const json = (texts, loader) => ({ contents: JSON.stringify(texts), loader });
+  const list = [
+    ...translations.map(({ tag }, index) => `import file${index + 1} from 'texts:${tag}';`),
+    'export default [',
+    ...all.map(
+      ({ texts: _, ...facts }, index) => `{ ...${JSON.stringify(facts)}, ${index ? `file: file${index}` : ''} },`,
+    ),
+    '];',
+  ];
+  return new Map([
+    ['languages', { contents: list.join('\n') }],
+    [
+      'english',
+      json(
+        select(english.texts, key => !isForOperator(key)),
+        'json',
+      ),
+    ],
+    ['english-operator', json(select(english.texts, isForOperator), 'json')],
+    ...translations.map(({ tag, texts }) => [tag, json(texts, 'file')]),
+  ]);
+}
+
 export const languageFiles = {
   name: 'languages',
   setup(build) {
-    const all = readLanguages();
-    const [english, ...translations] = all;
-    const json = (texts, loader) => ({ contents: JSON.stringify(texts), loader });
-    const list = [
-      ...translations.map(({ tag }, index) => `import file${index + 1} from 'texts:${tag}';`),
-      'export default [',
-      ...all.map(
-        ({ texts: _, ...facts }, index) => `{ ...${JSON.stringify(facts)}, ${index ? `file: file${index}` : ''} },`,
-      ),
-      '];',
-    ];
-    const modules = new Map([
-      ['languages', { contents: list.join('\n') }],
-      [
-        'english',
-        json(
-          select(english.texts, key => !isForOperator(key)),
-          'json',
-        ),
-      ],
-      ['english-operator', json(select(english.texts, isForOperator), 'json')],
-      ...translations.map(({ tag, texts }) => [tag, json(texts, 'file')]),
-    ]);
+    let modules;
+    build.onStart(() => {
+      modules = languageModules();
+    });
     // The path gives a file its name.
     build.onResolve({ filter: /^texts:/ }, ({ path }) => ({
       path: `${path.replace(':', '-')}.json`,
