@@ -5,7 +5,6 @@ import { parleyWith } from '../nodes.mjs';
 import { expect } from './expect.mjs';
 import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
 import {
-  chatRow,
   choose,
   confirm,
   copyInviteLink,
@@ -150,16 +149,14 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
   assert.doesNotMatch(JSON.stringify(read), /Wrong chat|Never mind/);
   assert.ok(!read.some(one => one.missing_before));
 
-  // The terminal deletes, and everybody forwards.
+  // The terminal deletes, and the pages forward.
   await tom.run('delete', crew, answer);
   await both(page => page.locator('.message', { hasText: 'Message deleted' }).nth(2).waitFor());
-  await Promise.all([tom.run('forward', crew, dock, adaAddress), forward(ken, 'At seven', ['Ada'])]);
-  await chatRow(ada, 'dock 3').waitFor();
+  await forward(ken, 'At seven', ['Ada']);
   await forward(ada, 'Ten minutes', ['Ken', 'Tom']);
   await openChat(ken, 'Ada');
   await row(ken, 'Ten minutes').getByText('Forwarded').waitFor();
   await openChat(ada, 'Tom');
-  await row(ada, 'dock 3').getByText('Forwarded').waitFor();
 
   // The terminal sets a timer, and the page ends it.
   await tom.run('timer', adaAddress, '1s');

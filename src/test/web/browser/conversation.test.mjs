@@ -190,15 +190,10 @@ test('a backup file is restored in a second browser, and a code links a third on
   assert.equal(linked, address);
 });
 
-test('key backups and files go from the page to the terminal and back, and earlier messages stay readable', async () => {
+test('files go between the page and the terminal, and the page opens a key file with its earlier messages', async () => {
   const keys = name => join(directory, name);
   const parley = (name, passphrase, ...words) =>
-    parleyWith(
-      { variables: { PARLEY_PASSPHRASE: passphrase, PARLEY_BACKUP_PASSPHRASE: passphrase } },
-      ...words,
-      '--key',
-      name,
-    );
+    parleyWith({ variables: { PARLEY_PASSPHRASE: passphrase } }, ...words, '--key', name);
   const chat = (name, passphrase, ...words) => parley(name, passphrase, 'chat', ...words, '--node', node);
   const sent = (page, text) =>
     page
@@ -221,11 +216,6 @@ test('key backups and files go from the page to the terminal and back, and earli
   writeFileSync(keys('photo.jpg'), Buffer.from(await photo(page)));
   await chat('ken', 'secret', 'send', mara, 'In one piece.', '--file', keys('photo.jpg'));
 
-  const copy = await saveBackup(page);
-  await chat('mara', copy.passphrase, 'restore', copy.file, '--light');
-  const earlier = await chat('mara', copy.passphrase, 'read', ken);
-  assert.match(earlier, /Did the anchor arrive\?[^]*In one piece\./);
-
   writeFileSync(keys('copy'), await parley('ken', 'secret', 'key', 'export'));
   const other = await openPage(browser, node);
   await openBackup(other, { file: keys('copy'), passphrase: 'secret' });
@@ -235,8 +225,7 @@ test('key backups and files go from the page to the terminal and back, and earli
   await other.getByRole('img', { name: 'In one piece.' }).waitFor();
   await write(other, 'And the rope.');
   await sent(other, 'And the rope.');
-  const later = await chat('mara', copy.passphrase, 'read', ken);
-  assert.match(later, /And the rope\./);
+  await sees(page, 'And the rope.');
 });
 
 test('the code that the node prints makes an operator, and only one', async () => {

@@ -158,8 +158,7 @@ class LayersTest {
             "client.files",
             "client.store",
             "client.sync",
-            "client.chat",
-            "client.archive")) {
+            "client.chat")) {
       allowed.add(ROOT + name);
       noClasses()
           .that(resideInAPackage(ROOT + name))

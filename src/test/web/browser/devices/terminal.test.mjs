@@ -21,7 +21,7 @@ async function choose(text, item) {
   await ada.page.locator('dialog[open] button', { hasText: item }).first().click();
 }
 
-test('a new browser has what the terminal has chosen', async () => {
+test('a new browser has the chats of the terminal', async () => {
   [node] = await network('a');
   ben = await firstAdmin(node, 'Ben');
   writeFileSync(`${directory}/passphrase`, 'secret');
@@ -31,29 +31,25 @@ test('a new browser has what the terminal has chosen', async () => {
   friend = (await parley('network', 'members', ...KEY, '--node', node.plainUrl)).match(/(0x\w{40}).*Ben/)[1];
   await chat('name', 'Ada');
   await chat('send', friend, 'The key is under the oar');
-  await chat('nickname', friend, 'Benny');
-  await chat('pin', friend);
-  await chat('mute', friend, '8h');
 
   ada = await device(node.url);
   await press(ada.page, 'I’m already a member');
   await press(ada.page, /recovery words/i);
   await ada.page.getByLabel('Recovery words').fill(words);
   await press(ada.page, 'Restore account');
-  for (const name of ['Pinned', 'Muted']) await chatRow(ada.page, 'Benny').getByRole('img', { name }).waitFor();
+  await chatRow(ada.page, 'under the oar').waitFor();
 });
 
-test('the terminal has what the browser has chosen, and each lists the other', async () => {
-  await chatRow(ada.page, 'Benny').click();
+test('the terminal has what the browser has chosen, and the browser lists an interactive terminal', async () => {
+  await chatRow(ada.page, 'under the oar').click();
   await ada.page.locator('.chat-header h1 button').click();
   await press(ada.page, /^Nickname/);
   await ada.page.getByRole('textbox', { name: 'Nickname' }).fill('Zoë');
   await confirm(ada.page, 'Save');
-  await choose('Zoë', 'Unmute');
+  await choose('Zoë', 'Pin');
   const inbox = await inboxUntil(lines => /"Zo.+" \(pinned\)/.test(lines));
   assert.ok(!inbox.includes(self), inbox);
-  const devices = await chat('devices', '--name', 'Desk');
-  assert.match(devices, /^.*"Desk".*this device\n.*Chrome.*$/);
+  await chat();
   await ada.page.getByText('A new device logged in').waitFor();
 });
 

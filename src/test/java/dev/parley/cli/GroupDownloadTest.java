@@ -88,14 +88,4 @@ class GroupDownloadTest {
     assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);
     assertThat(withoutKey(group)).hasSize(254).doesNotContain(removed);
   }
-
-  @Test
-  void after_forget_the_ops_are_downloaded_again() {
-    String group = group(64);
-
-    run("forget", group);
-
-    assertThat(downloadOf("send", group, "second")).isGreaterThan(LITTLE);
-    assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);
-  }
 }

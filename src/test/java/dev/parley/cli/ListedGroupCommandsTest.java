@@ -202,19 +202,6 @@ class ListedGroupCommandsTest {
   }
 
   @Test
-  void a_lock_out_brings_the_new_key_back_into_listed_groups() {
-    arrives("mara");
-    run("mara", "chat group create Juniors --listed");
-
-    Result lost = run("mara", "chat lost --yes --light");
-
-    assertThat(lost.err())
-        .contains("You joined the group \"Juniors\".")
-        .doesNotContain("group replace", "group renew");
-    assertThat(listed("mara", "General").getString("state")).isEqualTo("member");
-  }
-
-  @Test
   void a_removal_from_the_network_bans_from_no_listed_group() {
     arrives("mara");
     run("ada", "chat group create Juniors --listed");

@@ -104,13 +104,8 @@ class ShellGuidesIT {
             () -> assertThat(home.resolve("messages.jsonl")).content().contains("the crossing"));
     events.close();
 
-    shell.set("PARLEY_BACKUP_PASSPHRASE", "a passphrase for the backup");
     assertThat(shell.run(shell.block("chat fetch"))).contains("The boat code");
-    assertThat(home.resolve("ada.parley")).isNotEmptyFile();
 
-    shell.run("echo y | " + shell.block("chat lost"));
-    shell.run("[ \"$(parley key show)\" != $ADA ]");
-    assertThat(shell.run("parley chat read $GROUP")).contains("The backup is done");
     shell.assertAllBlocksRanBut();
   }
 

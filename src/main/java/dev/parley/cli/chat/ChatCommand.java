@@ -1,6 +1,5 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.text.ChatSetting;
 import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
@@ -50,7 +49,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("react", () -> new ReactCommand(this));
     subcommand("edit", () -> new EditCommand(this));
     subcommand("delete", () -> new DeleteCommand(this));
-    subcommand("forward", () -> new ForwardCommand(this));
     subcommand("poll", () -> new PollCommand(this));
     subcommand("vote", () -> new VoteCommand(this));
     subcommand("timer", () -> new TimerCommand(this));
@@ -60,19 +58,10 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("save", () -> new SaveCommand(this));
     subcommand("search", () -> new SearchCommand(this));
     subcommand("fetch", () -> new FetchCommand(this));
-    subcommand("export", () -> new ChatExportCommand(this));
-    subcommand("backup", () -> new ChatBackupCommand(this));
-    subcommand("restore", () -> new ChatRestoreCommand(this));
-    subcommand("forget", () -> new ForgetCommand(this));
     subcommand("block", () -> new BlockCommand(this));
     subcommand("unblock", () -> new UnblockCommand(this));
-    subcommand("mute", () -> new ChatSettingCommand(this, ChatSetting.MUTE));
-    subcommand("unmute", () -> new ChatSettingCommand(this, ChatSetting.UNMUTE));
-    subcommand("pin", () -> new PinCommand(this, ChatSetting.PIN));
-    subcommand("unpin", () -> new PinCommand(this, ChatSetting.UNPIN));
-    subcommand("nickname", () -> new NicknameCommand(this));
-    subcommand("receipts", () -> new ReceiptsCommand(this));
-    subcommand("devices", () -> new DevicesCommand(this));
+    subcommand("pin", () -> PinCommand.pin(this));
+    subcommand("unpin", () -> PinCommand.unpin(this));
     subcommand("group", () -> new GroupCommand(this));
     subcommand("groups", () -> new GroupsCommand(this));
     subcommand("join", () -> new JoinCommand(this));
@@ -80,7 +69,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("picture", () -> PictureCommand.ofUser(this));
     subcommand("keys", () -> new ChatKeysCommand(this));
     subcommand("safety", () -> new SafetyCommand(this));
-    subcommand("lost", () -> new LostCommand(this));
     subcommand("newkeys", () -> new NewKeysCommand(this));
   }
 
@@ -146,7 +134,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     if (link.settings().hasUnsent()) {
       err()
           .println(
-              "It holds here, but your other devices could not be told yet. `parley chat devices` tries again.");
+              "It holds here, but your other devices could not be told yet. `parley chat inbox` tries again.");
     }
   }
 

@@ -3,16 +3,12 @@ package dev.parley.cli.chat;
 import dev.parley.cli.chat.text.FetchText;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
-import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.Progress;
-import dev.parley.client.Recipient;
 import dev.parley.client.store.FetchProgress;
-import dev.parley.node.FailureText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** {@code parley chat fetch}: fetches all accepted chats into the history. */
 final class FetchCommand extends Command implements Runnable {
@@ -54,24 +50,5 @@ final class FetchCommand extends Command implements Runnable {
   private static Consumer<FetchProgress> progress(PrintWriter err) {
     Progress lines = new Progress(err);
     return now -> lines.show(() -> FetchText.progress(now));
-  }
-
-  /**
-   * Fetches for a command that also works without a node.
-   *
-   * @return false, after a warning, if not everything was fetched
-   */
-  static boolean tryToFetch(BlockingClient link, Predicate<Recipient> chats, PrintWriter err) {
-    Throwable failure =
-        link.await(
-            link.chat()
-                .fetch(chats, progress(err))
-                .<Throwable>mapEmpty()
-                .otherwise(cause -> cause));
-    if (failure != null) {
-      err.println(Printable.of(FailureText.of(failure)));
-      err.println("The file gets only the messages that this device has.");
-    }
-    return failure == null;
   }
 }

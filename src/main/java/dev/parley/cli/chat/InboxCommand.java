@@ -1,6 +1,5 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.text.DeviceLines;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -70,7 +69,6 @@ final class InboxCommand extends Command implements Runnable {
       if (!answer.isLocal()) {
         Set<Address> peers = lines.stream().map(Conversation::peer).collect(Collectors.toSet());
         NewKeysCommand.notices(link, peers).forEach(err()::println);
-        DeviceLines.notice(link.settings(), "`parley chat devices`").ifPresent(err()::println);
         // The list may have shown new contacts.
         link.syncIfDue();
       }

@@ -79,18 +79,6 @@ public final class UserKeyFile {
     this.keep = () -> null;
   }
 
-  private UserKeyFile(UserKeyFile options, Path other) {
-    this.command = options.command;
-    this.file = () -> other;
-    this.passphraseFile = options.passphraseFile;
-    this.keep = options.keep;
-  }
-
-  /** Another key file, with the same options for its passphrase. */
-  UserKeyFile at(Path other) {
-    return new UserKeyFile(this, other);
-  }
-
   /** The key file that the environment names. */
   public static Optional<Path> inEnvironment(Terminal terminal) {
     return terminal.environment(VARIABLE).filter(name -> !name.isEmpty()).map(Path::of);

@@ -168,7 +168,7 @@ final class Backfill {
   }
 
   private void goOn(CatchUp pass) {
-    // An export and an archive take the names from the device.
+    // Caches the names for offline reading.
     List<Address> users = new ArrayList<>(pass.takeAuthors());
     if (!users.isEmpty() && pass.chat() instanceof Recipient.Peer peer) {
       users.add(peer.address());

@@ -186,7 +186,7 @@ public final class ChatClient {
     return devices;
   }
 
-  /** Locks out a stolen key, and tells who has a new one. */
+  /** Lists and accepts the new keys of other people. */
   @Internal
   public KeyChangeClient keyChanges() {
     return new KeyChangeClient(this);

@@ -15,9 +15,6 @@ import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.NewKey;
 import dev.parley.client.network.OwnGroups;
-import dev.parley.client.store.ChatStorage;
-import dev.parley.crypto.JoinLink;
-import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -31,8 +28,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Locks a lost or stolen key out of a private network, and tells who else has a new key. All of it
- * follows from signed ops, and not from a node's word. Thread-safe.
+ * Lists and accepts the new keys of other people in a private network. Key changes are derived from
+ * signed ops, so a node cannot forge one. Thread-safe.
  */
 public final class KeyChangeClient {
   private final ChatClient chat;
@@ -43,30 +40,6 @@ public final class KeyChangeClient {
     this.chat = chat;
     this.client = chat.encrypted().plain();
     this.procedures = client.procedures();
-  }
-
-  /**
-   * Locks the user's key out of every node, and goes on with a new one. The new key becomes admin
-   * wherever the old one is, and gets its name, picture, shared settings, dialogs and history.
-   * Other closed groups need their admins to {@link #putInPlace put it in}. The listed ones are
-   * {@link dev.parley.client.network.NetworkClient#joinDue due}.
-   *
-   * <p>Save the new key and its secrets first. If the call fails or the program ends, call it again
-   * with the same key. Afterwards use a client with that key.
-   *
-   * @param storage that of the new key, with its first keys for encrypted messages
-   * @return fails with {@link Malformed} if a thief was first, or the key is less than a day old
-   */
-  public Future<LockedOut> lockOut(SigningKey next, ChatStorage storage) {
-    return procedures.call(() -> new LockOut(chat, next, storage).bySuccession());
-  }
-
-  /**
-   * The same after an admin has removed the user's key, with the link that {@link
-   * dev.parley.client.network.NetworkClient#replace} has made.
-   */
-  public Future<LockedOut> lockOut(SigningKey next, ChatStorage storage, JoinLink link) {
-    return procedures.call(() -> new LockOut(chat, next, storage).byLink(link));
   }
 
   /** The other people of the network who have a new key; none at a local or open node. */
@@ -95,7 +68,6 @@ public final class KeyChangeClient {
         () -> {
           KeyChanges changes = requireCurrent(change);
           keepTimer(
-              chat,
               new Recipient.Peer(change.key()),
               await(chat.timer(new Recipient.Peer(change.old()))));
           chat.reader().dialogs.add(change, changes);
@@ -104,7 +76,7 @@ public final class KeyChangeClient {
   }
 
   /** Gives a dialog that goes on the timer of the old one, unless it has one. */
-  static void keepTimer(ChatClient chat, Recipient dialog, Duration timer) {
+  private void keepTimer(Recipient dialog, Duration timer) {
     if (!timer.isZero() && await(chat.timer(dialog)).isZero()) {
       await(chat.setTimer(dialog, timer));
     }

@@ -53,13 +53,6 @@ public final class DeviceMap {
                 .forEach(entry -> state.merge(entry, 0, nowMs)));
   }
 
-  /** Notes an address that the user had before a lock-out. */
-  public void addFormerKey(Address old, long nowMs) {
-    if (!read().formerKeys().contains(old)) {
-      change(state -> state.set(EntryKind.FORMER_KEY, old, EntryKind.YES, nowMs));
-    }
-  }
-
   /** A chat that a device has found accepted; see {@link SharedSettings#isAccepted}. */
   public record Accepted(Recipient chat, long joined, long activityMs) {}
 

@@ -48,11 +48,6 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return Bytes.of(ByteBuffer.allocate(1 + key.length()).put((byte) kind).put(key.view()).array());
   }
 
-  /** Whether it holds the timer of a dialog. */
-  public boolean isTimer() {
-    return kind == EntryKind.TIMER.number();
-  }
-
   boolean beats(MapEntry other) {
     return time > other.time || time == other.time && value.compareTo(other.value) > 0;
   }

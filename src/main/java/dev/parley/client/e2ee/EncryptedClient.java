@@ -480,11 +480,6 @@ public final class EncryptedClient {
         });
   }
 
-  /** The signed ops from which {@link #groupState} follows, also those that do not count. */
-  public Future<List<MemberOp>> groupOps(Hash chat) {
-    return procedures.call(() -> groups.find(chat).history().ops());
-  }
-
   /**
    * Updates the cached keys and groups from an event. Pass each of the {@link ParleyClient#events}
    * to this method before passing its message to {@link #open}.

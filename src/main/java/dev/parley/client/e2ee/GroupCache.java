@@ -74,11 +74,6 @@ public final class GroupCache {
     write(NETWORK, new History(List.of(), List.of(), id.toHex()));
   }
 
-  /** Deletes what is kept of one group. */
-  public void forget(Hash chat) {
-    store.child(chat.toHex()).update(old -> Bytes.EMPTY);
-  }
-
   private static byte[] encode(History history) {
     CborOutput out = new CborOutput(512 * history.ops().size());
     out.text(history.cursor()).array(history.ops().size());

@@ -23,6 +23,9 @@ import java.util.Optional;
  */
 final class Keyring {
 
+  /** How many unknown ops a key may wait for. */
+  private static final int MAX_AWAITED = 8;
+
   /** Honest members make some hundred keys a year, but anybody in the chat can grant more. */
   static final int MAX_KEYS = 8_192;
 
@@ -103,8 +106,7 @@ final class Keyring {
               return added;
             });
     if (awaits != null
-        && awaits.size()
-            <= (stored.awaits == null ? StoredKeys.MAX_AWAITED : stored.awaits.size() - 1)) {
+        && awaits.size() <= (stored.awaits == null ? MAX_AWAITED : stored.awaits.size() - 1)) {
       stored.awaits = awaits;
     }
     return stored;

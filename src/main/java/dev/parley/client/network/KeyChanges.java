@@ -278,15 +278,6 @@ public final class KeyChanges {
     return found;
   }
 
-  /** Whether a node would refuse this key's leave with a successor, since it is too new. */
-  public boolean mustWait(Address key, long nowMs) {
-    return !state.membership(key).isAdmin()
-        && successors.keySet().stream().flatMap(this::agreeing).anyMatch(key::equals)
-        && firstGrant(key)
-            .filter(first -> nowMs - Hlc.physicalMs(first.from()) < Hlc.DAY_MS)
-            .isPresent();
-  }
-
   /**
    * The role that an old key has in a group, or had when it left for the lock-out; null if there is
    * none for its new key to take.

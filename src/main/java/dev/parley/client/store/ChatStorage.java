@@ -2,13 +2,11 @@ package dev.parley.client.store;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
-import dev.parley.client.Recipient;
 import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.GroupCache;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hash;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -169,34 +167,6 @@ public final class ChatStorage {
   @Internal
   public <T> T write(Supplier<T> work) {
     return database.write(work);
-  }
-
-  /** Deletes the messages of a chat and all that the device knows about it, but not its keys. */
-  @Internal
-  public void forget(Recipient with, Address self) {
-    Hash chat = with.chat(self);
-    database.change(
-        () -> {
-          for (String table : List.of("messages", "inventory", "signed")) {
-            database.update("DELETE FROM " + table + " WHERE chat = ?", database.cipher.tag(chat));
-          }
-          chats.remove(with);
-          groups().forget(chat);
-          coverage().setProgress(0, 0, 0, 0);
-        });
-  }
-
-  /** The same for all chats. */
-  @Internal
-  public void forgetAll() {
-    database.change(
-        () -> {
-          List.of("messages", "inventory", "signed")
-              .forEach(table -> database.update("DELETE FROM " + table));
-          chats.clear();
-          groups.clear();
-          coverage().clear();
-        });
   }
 
   /** Closes the file until it is needed again, so that it can be moved. */

@@ -34,14 +34,6 @@ public final class ChatTable {
         });
   }
 
-  void remove(Recipient chat) {
-    folder.update(key(chat), stored -> Bytes.EMPTY);
-  }
-
-  void clear() {
-    folder.clear();
-  }
-
   private static StoredChat decode(Recipient chat, Bytes stored) {
     return stored.isEmpty() ? new StoredChat(chat) : StoredChat.decode(stored);
   }

@@ -104,10 +104,6 @@ public final class Coverage {
     return untold;
   }
 
-  void clear() {
-    store.update(stored -> Bytes.EMPTY);
-  }
-
   private State change(Consumer<State> change) {
     return decode(
         store.update(

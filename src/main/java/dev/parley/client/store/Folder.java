@@ -91,10 +91,6 @@ final class Folder {
     }
   }
 
-  void clear() {
-    database.update("DELETE FROM documents WHERE folder = ?", tag);
-  }
-
   /** One document, whose children are further documents of this folder. */
   DeviceStore document(String path) {
     return new DeviceStore() {

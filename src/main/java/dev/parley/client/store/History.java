@@ -15,7 +15,6 @@ import dev.parley.protocol.Hlc;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -414,17 +413,6 @@ public final class History {
       }
     }
     return found.isEmpty() ? null : range.after(found.get(found.size() - 1).position());
-  }
-
-  /** The rows that make a message: its attempts, and their latest changes. */
-  public List<StoredMessage> rowsOf(FullMessage message) {
-    Hash chat = message.attempts().get(0).chat();
-    return Stream.concat(
-            message.attempts().stream(),
-            message.changes().stream().map(change -> rows.get(chat, change.id())))
-        .filter(Objects::nonNull)
-        .sorted(Comparator.comparing(StoredMessage::position))
-        .toList();
   }
 
   /** The newest messages that set the timer of a dialog. */

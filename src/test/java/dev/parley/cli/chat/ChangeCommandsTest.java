@@ -151,18 +151,16 @@ class ChangeCommandsTest {
   }
 
   @Test
-  void a_forwarded_event_keeps_its_time_and_has_no_votes() {
+  void an_event_has_a_time_and_takes_answers() {
     ok("alice", "poll", bob, "Regatta", "--at", "2027-01-09T09:30+01:00", "--for", "90m");
     String id = last("bob", alice).getString("msg_id");
     ok("bob", "vote", alice, id, "1");
-    ok("bob", "forward", alice, id, alice);
 
     JsonObject poll = last("alice", bob).getJsonObject("poll");
     assertThat(poll.getLong("start_ts")).isEqualTo(1_799_483_400_000L);
     assertThat(poll.getInteger("minutes")).isEqualTo(90);
     assertThat(ok("alice", "read", bob).out())
-        .containsSubsequence(
-            "Regatta (event, 2027-01-0", "1. (1 vote) Yes", "(forwarded)", "1. (0 votes) Yes");
+        .containsSubsequence("Regatta (event, 2027-01-0", "1. (1 vote) Yes");
     assertThat(as("alice", "poll", bob, "Regatta", "--at", "Saturday").code()).isEqualTo(2);
     assertThat(as("alice", "poll", bob, "Which day?", "Saturday").code()).isEqualTo(2);
   }
@@ -251,15 +249,15 @@ class ChangeCommandsTest {
   }
 
   @Test
-  void a_forwarded_message_gets_the_timer_of_its_new_chat() {
-    String id = send("alice", bob, "the code is 1234");
+  void a_message_gets_the_timer_of_its_chat_and_is_found_by_author_and_chat() {
+    send("alice", bob, "the code is 1234");
     ok("bob", "timer", bob, "1d");
-    ok("bob", "forward", alice, id, bob);
+    send("bob", bob, "the code is 1234");
 
     assertThat(ok("bob", "timer", bob).out()).contains("after 1 day");
     assertThat(ok("bob", "read", bob).out())
         .contains("[set messages to disappear after 1 day]")
-        .contains("you> the code is 1234 (forwarded) (disappears ");
+        .contains("you> the code is 1234 (disappears ");
     ok("bob", "read", alice);
     assertThat(ok("bob", "search", "code").lines()).hasSize(2);
     assertThat(ok("bob", "search", "--from", alice).out()).startsWith(alice).hasLineCount(1);

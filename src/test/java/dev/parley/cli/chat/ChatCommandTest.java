@@ -125,14 +125,6 @@ class ChatCommandTest {
     JsonObject found = json(as("bob", "search", "köln", "--json"));
     assertThat(found.getString("text")).isEqualTo("Grüße aus Köln");
     assertThat(as("alice", "search", "köln").out()).startsWith(bob).hasLineCount(1);
-
-    assertThat(as("bob", "forget").code()).isEqualTo(2);
-    assertThat(as("bob", "forget", alice).code()).isZero();
-    assertThat(as("bob", "search", "köln").out()).isEmpty();
-    assertThat(as("bob", read).code()).isEqualTo(1);
-    as("bob", "read", alice);
-    assertThat(as("bob", "forget", "--all").code()).isZero();
-    assertThat(as("bob", "search", "köln").out()).isEmpty();
   }
 
   @Test

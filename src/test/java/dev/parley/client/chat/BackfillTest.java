@@ -118,17 +118,12 @@ class BackfillTest {
   }
 
   @Test
-  void a_later_run_gets_what_is_new_and_a_forgotten_chat_again() {
+  void a_later_run_gets_what_is_new() {
     Hash id = ben.says(ada.dialog, "boat one");
     fetchAll();
     ben.says(ada.dialog, "boat two");
     fetchAll();
     ben.sends(ada.dialog, new Content.Delete(List.of(id)));
-    fetchAll();
-    assertThat(ada.finds("boat")).containsExactly("boat two");
-
-    ada.storage.forget(ben.dialog, ada.address);
-    assertThat(ada.storage.coverage().progress().isComplete()).isFalse();
     fetchAll();
     assertThat(ada.finds("boat")).containsExactly("boat two");
   }

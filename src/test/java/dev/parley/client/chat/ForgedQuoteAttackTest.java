@@ -67,7 +67,7 @@ class ForgedQuoteAttackTest {
   void a_change_that_does_not_count_is_not_described() {
     Hash crew = alice.createsGroup(mallory).chat(alice.address);
     GroupState state = await(alice.chat.encrypted().groupState(crew));
-    Signed signed = await(alice.chat.encrypted().groupOps(crew)).get(0).signed();
+    Signed signed = await(alice.chat.groups().ops(crew)).get(0).signed();
     MemberOp unknown =
         MemberOp.of(
             crew,

@@ -2,20 +2,27 @@ package dev.parley.client.network;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.client.Change;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.client.store.ChatStorage;
+import dev.parley.crypto.Consent;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Terms;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -105,5 +112,27 @@ public final class Club implements AutoCloseable {
   public void close() {
     network.close();
     await(vertx.close());
+  }
+
+  /** Signs the ops with which the web client moves an account to a new key. */
+  public void succeed(ChatClient old, SigningKey next) {
+    for (Conversation group : await(new OwnGroups(old.encrypted().plain()).all())) {
+      GroupState state = GroupState.of(await(old.groups().ops(group.chat())));
+      if (!state.group().isListed()) {
+        if (state.membership(old.address()).isAdmin()) {
+          await(old.groups().sender().send(group.chat(), Change.add(next.address(), Role.ADMIN)));
+        }
+        await(old.groups().leave(group.chat()));
+      }
+    }
+    OpSender roster = old.groups().sender();
+    if (await(old.network().get()).isAdmin()) {
+      await(roster.send(network.id(), Change.add(next.address(), Role.ADMIN)));
+    }
+    Terms consent = Consent.terms(network.id(), old.address(), next);
+    await(roster.send(network.id(), Change.remove(old.address(), Role.MEMBER).withTerms(consent)));
+    JsonObject request = JsonObject.of("predecessor", old.address().toString());
+    await(
+        connections.signedBy(next).requests().query("/network/successors", request, json -> json));
   }
 }

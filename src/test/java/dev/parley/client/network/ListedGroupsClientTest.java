@@ -12,7 +12,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.chat.LockedOut;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.network.GroupListing.State;
 import dev.parley.client.store.ChatStorage;
@@ -283,10 +282,8 @@ class ListedGroupsClientTest {
     SigningKey key = SigningKey.random();
     ChatStorage storage = Club.storage();
 
-    LockedOut left = await(ben.keyChanges().lockOut(key, storage));
+    club.succeed(ben, key);
 
-    assertThat(left.waiting()).isEmpty();
-    assertThat(left.created()).isEmpty();
     NewKey change = await(ada.encrypted().readKeyChanges()).newKey(ben.address()).orElseThrow();
     assertThat(await(ada.keyChanges().groupsToUpdate(change))).isEmpty();
     assertThat(await(club.chat(key, storage).network().joinDue()))

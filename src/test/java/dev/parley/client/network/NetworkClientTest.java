@@ -149,7 +149,7 @@ class NetworkClientTest {
     ChatClient eve = club.stranger();
     await(eve.links().join(link));
     SigningKey next = SigningKey.random();
-    await(eve.keyChanges().lockOut(next, Club.storage()));
+    club.succeed(eve, next);
 
     assertThat(await(admin.takenAlong(next.address()))).containsExactly(link.key().address());
     await(admin.throwOut(link.key().address()));

@@ -135,17 +135,4 @@ class HistoryTest {
     assertThat(groups.child("small").read().length()).isEqualTo(100);
     assertThat(groups.child("huge").read().isEmpty()).isTrue();
   }
-
-  @Test
-  void a_forgotten_chat_is_gone_and_the_others_stay() {
-    Chatter eve = Chatter.create();
-    ann.gets(storage, bob, Draft.text("secret"), NOW);
-    ann.gets(storage, eve, Draft.text("other"), NOW);
-
-    storage.forget(bob.recipient(), ann.address());
-    assertThat(TestStorage.dump(storage)).contains("other").doesNotContain("secret");
-
-    storage.forgetAll();
-    assertThat(ann.reads(storage, eve)).isEmpty();
-  }
 }

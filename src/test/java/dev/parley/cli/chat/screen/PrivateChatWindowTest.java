@@ -136,7 +136,7 @@ class PrivateChatWindowTest {
       await(dora.send(toBen, "with the old key"));
       SigningKey key = SigningKey.random();
       ChatStorage storage = Club.storage();
-      await(dora.keyChanges().lockOut(key, storage));
+      club.succeed(dora, key);
       await(club.chat(key, storage).send(toBen, "with the new key"));
       TestWindow window = new TestWindow(ben, directory);
       try {

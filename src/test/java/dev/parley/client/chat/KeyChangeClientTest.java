@@ -9,7 +9,6 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NewKey;
-import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Dora's phone is stolen, and she goes on with a new key. */
 @Tag("slow")
-class LockOutTest {
+class KeyChangeClientTest {
 
   @TempDir private Path directory;
   private Club club;
@@ -43,10 +42,8 @@ class LockOutTest {
   private ChatClient ben;
   private ChatClient dora;
   private SigningKey doraKey;
-  private ChatStorage doraStorage;
 
   private final SigningKey nextKey = SigningKey.random();
-  private ChatStorage nextStorage;
   private ChatClient next;
 
   @BeforeEach
@@ -55,11 +52,9 @@ class LockOutTest {
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
     doraKey = club.network.addPerson(Role.MEMBER);
-    doraStorage = Club.storage();
-    dora = club.chat(doraKey, doraStorage);
+    dora = club.chat(doraKey, Club.storage());
     await(dora.encrypted().setName("Dora"));
-    nextStorage = Club.storage();
-    next = club.chat(nextKey, nextStorage);
+    next = club.chat(nextKey, Club.storage());
   }
 
   @AfterEach
@@ -67,8 +62,9 @@ class LockOutTest {
     club.close();
   }
 
-  private LockedOut lockOut() {
-    return await(dora.keyChanges().lockOut(nextKey, nextStorage));
+  private void lockOut() {
+    club.succeed(dora, nextKey);
+    await(next.publishKey());
   }
 
   private static Recipient peer(ChatClient user) {
@@ -106,31 +102,6 @@ class LockOutTest {
   }
 
   @Test
-  void the_new_key_has_the_name_the_blocks_the_dialogs_and_the_history_and_the_old_one_nothing() {
-    Recipient own = new Recipient.Group(group(dora, "Eight", ben));
-    await(dora.send(own, "at six"));
-    await(ben.send(peer(dora), "one"));
-    await(dora.send(peer(ben), "two"));
-    await(dora.block(ada.address()));
-
-    LockedOut left = lockOut();
-
-    assertThat(left.created()).containsExactly(own.chat(dora.address()));
-    assertThatThrownBy(() -> await(dora.send(peer(ben), "thief")))
-        .hasMessageContaining("not_invited");
-    assertThatThrownBy(() -> await(dora.encrypted().messages(peer(ben), MessageFilter.latest(5))))
-        .hasMessageContaining("not_invited");
-    assertThat(await(ben.names(List.of(next.address())))).containsEntry(next.address(), "Dora");
-    assertThat(await(next.blocked())).containsExactly(ada.address());
-    assertThat(rows(next)).containsExactlyInAnyOrder(own, peer(ben));
-    await(next.send(peer(ben), "three"));
-    await(next.send(own, "at seven"));
-    assertThat(rows(next)).containsExactlyInAnyOrder(own, peer(ben));
-    assertThat(texts(next, peer(ben), 10)).containsExactly("one", "two", "three");
-    assertThat(texts(next, own, 10)).containsExactly("at six", "at seven");
-  }
-
-  @Test
   void a_dialog_goes_on_in_one_row_with_its_timer_once_the_other_side_accepts() {
     await(ben.send(peer(dora), "one"));
     await(dora.send(peer(ben), "two"));
@@ -158,6 +129,7 @@ class LockOutTest {
 
     lockOut();
 
+    await(ben.keyChanges().accept(newKeys(ben).get(0)));
     assertThat(await(ben.timer(peer(next)))).isEqualTo(Duration.ofDays(1));
   }
 
@@ -171,7 +143,7 @@ class LockOutTest {
     await(ben.groups().remove(removed, dora.address()));
     await(dora.send(new Recipient.Group(rowing), "hello"));
 
-    assertThat(lockOut().waiting()).containsExactly(Map.entry(rowing, "Rowing"));
+    lockOut();
 
     NewKey change = newKeys(ben).get(0);
     club.clock.advance(Duration.ofMinutes(2));
@@ -195,33 +167,13 @@ class LockOutTest {
   }
 
   @Test
-  void a_lock_out_that_was_cut_short_or_is_done_can_run_again() {
-    Hash promoted = group(dora, "Promoted", ben);
-    Hash left = group(dora, "Left", ben);
-    Hash untouched = group(dora, "Untouched", ben);
-    await(dora.groups().add(promoted, next.address(), Role.ADMIN));
-    await(dora.groups().add(left, next.address(), Role.ADMIN));
-    await(dora.groups().leave(left));
-
-    assertThat(lockOut().created()).containsExactlyInAnyOrder(promoted, left, untouched);
-    assertThat(lockOut().created()).containsExactlyInAnyOrder(promoted, left, untouched);
-
-    assertThat(club.people())
-        .containsExactlyInAnyOrder(ada.address(), ben.address(), next.address());
-  }
-
-  @Test
-  void a_second_lock_out_waits_a_day_and_leaves_no_group_until_then() {
-    Hash eight = group(dora, "Eight", ben);
+  void a_chain_of_successions_leads_to_the_latest_key() {
     lockOut();
+    club.clock.advance(Duration.ofHours(25));
     SigningKey third = SigningKey.random();
 
-    assertThatThrownBy(() -> await(next.keyChanges().lockOut(third, Club.storage())))
-        .hasMessageContaining("less than a day");
-    assertThat(rows(next)).containsExactly(new Recipient.Group(eight));
+    club.succeed(next, third);
 
-    club.clock.advance(Duration.ofHours(25));
-    await(next.keyChanges().lockOut(third, Club.storage()));
     assertThat(newKeys(ben)).contains(new NewKey(dora.address(), third.address(), null));
   }
 
@@ -230,7 +182,7 @@ class LockOutTest {
     Hash rowing = group(ben, "Rowing");
     await(ben.groups().add(rowing, ada.address(), Role.ADMIN));
 
-    await(ada.keyChanges().lockOut(nextKey, nextStorage));
+    club.succeed(ada, nextKey);
 
     assertThat(await(next.network().get()).isAdmin()).isTrue();
     await().until(() -> !hasPower(club.network.id(), ada));

@@ -1,2 +1,0 @@
-/** The archive: one encrypted file with a user's keys, shared settings and history. */
-package dev.parley.client.archive;
