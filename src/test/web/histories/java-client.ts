@@ -1,4 +1,4 @@
-/** The Java client as the terminal uses it. `SteeredDevice.java` is the other side. */
+/** The Java library as a bot uses it. `SteeredDevice.java` is the other side. */
 import { type Address, type ChatId, type Problem, Refusal } from 'model';
 import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
 import type { Device } from './device';

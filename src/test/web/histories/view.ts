@@ -24,7 +24,7 @@ export async function viewOf(device: Device, room: Room): Promise<View> {
   const [texts, files] = [new Map<string, Shown[]>(), new Map<string, string>()];
   const whole = device.rowOf(room) && (await device.app.scrollThrough(room.id));
   const { row, members = [], messages = [], pins: pinned = [], files: filesById = {} } = whole ?? {};
-  // The terminal tells of a refused text once, and does not list a dialog that has no other.
+  // The Java client tells of a refused text once, and does not list a dialog that has no other.
   const isShown = (text: Shown) => messages.some(one => nameIn(one) === nameIn(text));
   const refused = device.refused.filter(text => text.chat === room.id && !isShown(text));
   for (const message of [...messages, ...refused]) {

@@ -3,6 +3,9 @@ package dev.parley;
 import static dev.parley.StableApi.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.parley.base.Internal;
 import dev.parley.protocol.SignedRecord;
 import java.io.IOException;
 import java.lang.reflect.Executable;
@@ -96,5 +99,19 @@ class StableApiTest {
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  @Test
+  void the_interactive_chat_uses_only_the_stable_api() throws ClassNotFoundException {
+    JavaClass chat =
+        new ClassFileImporter().importClass(Class.forName("dev.parley.cli.chat.LineChat"));
+
+    assertThat(chat.getAccessesFromSelf())
+        .filteredOn(access -> access.getTargetOwner().getName().startsWith("dev.parley.client."))
+        .isNotEmpty()
+        .allMatch(
+            access ->
+                StableApi.contains(access.getTargetOwner().reflect())
+                    && !access.getTarget().isAnnotatedWith(Internal.class));
   }
 }

@@ -25,7 +25,6 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Converter;
 import dev.parley.cli.shell.FailureHandler;
 import dev.parley.cli.shell.Terminal;
-import dev.parley.client.Recipient;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -135,7 +134,6 @@ final class RootCommand extends Command implements Runnable {
     line.setPosixClusteredShortOptionsAllowed(false);
     line.registerConverter(Address.class, new Converter<>(Address::parse));
     line.registerConverter(Hash.class, new Converter<>(Hash::parse));
-    line.registerConverter(Recipient.class, new Converter<>(Recipient::parse));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     FailureHandler failures = new FailureHandler(root.verbose);
     line.setParameterExceptionHandler(failures);

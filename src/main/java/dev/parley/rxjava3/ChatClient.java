@@ -259,6 +259,11 @@ public final class ChatClient {
     return single(() -> delegate.names(users));
   }
 
+  /** Finds a chat by an address, a chat id, or an unambiguous name or title. */
+  public Single<Recipient> findChat(String name) {
+    return single(() -> delegate.findChat(name));
+  }
+
   /** The title, the members and the latest changes of a group or channel. */
   public Single<GroupDetails> group(Hash chat) {
     return single(() -> delegate.group(chat));

@@ -8,7 +8,6 @@ import dev.parley.client.network.Club;
 import dev.parley.node.TestNetwork;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -150,32 +149,17 @@ class ListedGroupCommandsTest {
   }
 
   @Test
-  void the_interactive_chat_lists_and_joins_groups() {
+  void the_interactive_chat_joins_the_groups_for_everyone() {
     arrives("mara");
-    run("ada", "chat group create Juniors --listed");
     run("ada", "chat group create News --listed --everyone");
 
-    // The chat joins what is due in the background, so Mara waits for that before she types.
-    Reader typing =
-        new StringReader("/groups\n/join Juniors\nhello\n") {
-          @Override
-          public int read(char[] into, int offset, int length) throws IOException {
-            await().until(() -> listed("mara", "News").getString("state").equals("member"));
-            return super.read(into, offset, length);
-          }
-        };
+    Reader typing = new StringReader("/open News\n/open General\nhello\n");
 
-    Result session = ok(attempt(typing, "chat --plain", "--key", directory.resolve("mara")));
+    Result session = ok(attempt(typing, "chat", "--key", directory.resolve("mara")));
 
-    assertThat(session.out())
-        .contains("member  \"News\"", "open    \"Juniors\"", "Writing to Juniors");
+    assertThat(session.out()).contains("Writing to \"News\"");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        run("ada", "chat read " + listed("ada", "Juniors").getString("chat_id"))
-                            .out())
-                    .contains("hello"));
+        .untilAsserted(() -> assertThat(run("ada", "chat read General").out()).contains("hello"));
   }
 
   @Test
@@ -228,7 +212,7 @@ class ListedGroupCommandsTest {
     assertThat(asked.out()).startsWith("You asked to join");
     assertThat(asked.err()).contains("An admin must approve");
     assertThat(attempt("mara", "chat inbox").err()).contains("an admin must still approve");
-    assertThat(attempt("mara", "chat --plain").out())
+    assertThat(attempt("mara", "chat").err())
         .contains("an admin must still approve")
         .doesNotContain("not in this private network");
     assertThat(run("ada", "network approve").lines())

@@ -96,11 +96,11 @@ class MainTest {
 
   @Test
   void wrong_usage_is_one_line_and_exit_code_2() {
-    Result wrong = new Shell().run("chat", "send", "nobody", "hi");
+    Result wrong = new Shell().run("chat", "send", "Ada");
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.err())
         .hasLineCount(1)
-        .contains("64 hex digits")
+        .contains("Missing required parameter")
         .contains("parley chat send --help");
   }
 

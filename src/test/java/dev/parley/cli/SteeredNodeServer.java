@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.cli.shell.Logging;
-import dev.parley.client.chat.SteeredDevices;
+import dev.parley.client.histories.SteeredDevices;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;

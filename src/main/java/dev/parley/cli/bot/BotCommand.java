@@ -212,9 +212,9 @@ public final class BotCommand extends Command implements Callable<Void> {
     // From the first event on, nothing that people write is missed. It comes before the queue
     // starts, since the stream takes the newest stored message for the time at which it stopped.
     receiver.take(events.next());
-    try (SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
-        // All that was accepted is on the disk, so there is nothing to wait for.
-        ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
+    SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
+    // All that was accepted is on the disk, so there is nothing to wait for.
+    try (ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
       TelegramJson objects = new TelegramJson(chat, stored.numbers, stored.secrets, clock);
       TelegramApi telegram =
           new TelegramApi(chat, stored.numbers, stored.secrets, queue, updates, objects);

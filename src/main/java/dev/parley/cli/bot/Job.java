@@ -38,12 +38,7 @@ record Job(Kind kind, Recipient chat, Text text, int target, Poll poll, String f
     return new Job(kind, chat, caption, target, poll, name);
   }
 
-  JsonObject toJson() {
-    JsonObject json = JsonObject.of("kind", kind.name(), "chat", chat.toString(), "target", target);
-    json.put("text", text.words()).put("markdown", text.markdown()).put("file", fileName);
-    return poll == null ? json : json.put("options", poll.options()).put("several", poll.several());
-  }
-
+  /** Parses a job that version 1.0.0-rc.1 has queued. */
   static Job of(JsonObject json) {
     Text text = new Text(json.getString("text"), json.getBoolean("markdown"));
     Poll poll = null;

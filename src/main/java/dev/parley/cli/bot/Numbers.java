@@ -94,9 +94,14 @@ final class Numbers {
     JsonObject json = JsonObject.of("chat", target.chat.toString(), "own", target.isOwn);
     if (target.id != null) {
       json.put("id", target.id.toHex());
-      byId.child(target.id).set(number);
     }
-    byNumber.child(number).set(json);
+    last.atomically(
+        () -> {
+          byNumber.child(number).set(json);
+          if (target.id != null) {
+            byId.child(target.id).set(number);
+          }
+        });
   }
 
   Optional<Target> message(long number) {

@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
+import dev.parley.client.chat.NameResolver;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 
@@ -10,8 +11,8 @@ import io.vertx.core.json.JsonObject;
 final class BlockCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Address> user =
-      parameter("ADDRESS", Address.class, "Leave it out to list the blocked users.").optional();
+  private final Argument<String> user =
+      parameter("PERSON", String.class, "Leave it out to list the blocked users.").optional();
 
   BlockCommand(ChatCommand chat) {
     super(
@@ -24,7 +25,7 @@ final class BlockCommand extends Command implements Runnable {
   public void run() {
 
     if (user.get() != null) {
-      chat.share(client -> client.block(user.get()));
+      chat.share(client -> client.block(new NameResolver(client).user(user.get())));
       return;
     }
     try (BlockingClient link = chat.open()) {

@@ -6,6 +6,7 @@ import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
+import dev.parley.cli.shell.LineConsole;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
@@ -16,17 +17,19 @@ import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** {@code parley chat}: sends and reads messages through a node. */
 public final class ChatCommand extends Command implements Callable<Integer> {
 
-  static final String RECIPIENT = "PEER_OR_GROUP";
+  static final String RECIPIENT = "CHAT";
+
+  private static final String DEVICE_NAME = System.getProperty("os.name") + " (Terminal)";
 
   private final UserKeyFile keyFile = new UserKeyFile(this);
   private final Argument<List<URI>> nodes =
@@ -40,10 +43,14 @@ public final class ChatCommand extends Command implements Callable<Integer> {
               "Repeatable: if a node fails, the next one is used.")
           .inherited();
   private final Argument<Boolean> json = jsonLinesFlag().inherited();
-  private final InteractiveChat interactive = new InteractiveChat(this);
+
+  private final Argument<Boolean> keepUnread =
+      flag("--keep-unread", "In the interactive chat, don't mark messages as read.");
 
   public ChatCommand() {
-    super("Send and read messages, interactively or with the commands below.");
+    super(
+        "Send and read messages, interactively or with the commands below.",
+        "A CHAT, GROUP or PERSON is a name, an address or a chat id. An ambiguous name is refused.");
     subcommand("send", () -> new SendCommand(this));
     subcommand("read", () -> new ReadCommand(this));
     subcommand("react", () -> new ReactCommand(this));
@@ -73,8 +80,16 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException, IOException {
-    return interactive.run(options(), storage());
+  public Integer call() throws InterruptedException {
+    try (BlockingClient link = BlockingClient.open(options(), storage())) {
+      // Scripts and bots are not listed: each run may have new files, and would add a device.
+      link.await(link.chat().devices().listThisDevice(DEVICE_NAME).otherwiseEmpty());
+      joinDue(link);
+      BooleanSupplier sendsReceipts = () -> !keepUnread.get() && link.settings().readReceipts();
+      try (LineConsole console = LineConsole.of(this, LineChat.COMMANDS)) {
+        return new LineChat(link.chat(), console, new ChatFormat(link), sendsReceipts).run();
+      }
+    }
   }
 
   /** Prints a warning if the answer has only what this device had before. */

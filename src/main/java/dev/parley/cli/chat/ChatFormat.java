@@ -8,6 +8,7 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
@@ -15,6 +16,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.content.Content;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -56,14 +59,7 @@ final class ChatFormat {
   List<String> dated(ChatPage page, ReadPosition peerRead, boolean withIds, List<Hash> pins) {
     List<String> lines = new ArrayList<>();
     page.rejected().forEach(rejected -> lines.add(0, rejected(rejected)));
-    Map<Address, String> names =
-        link.names(page.messages().stream().flatMap(message -> message.users().stream()).toList());
-    MessageLines format =
-        new MessageLines(
-            self,
-            TimeText.DATE,
-            user -> name(user, names),
-            one -> ' ' + MessageLookup.id(one.id()));
+    MessageLines format = linesFor(page.messages());
     lines.addAll(
         format.page(
             page.messages().stream().sorted().toList(),
@@ -76,15 +72,80 @@ final class ChatFormat {
     return lines;
   }
 
+  /** The lines of a page, in which each message begins with its id. */
+  List<String> withIds(ChatPage page) {
+    return dated(page, null, true, List.of());
+  }
+
+  /** The lines of one message, which begins with its id. */
+  List<String> withId(ChatMessage message) {
+    return linesFor(List.of(message)).of(MessageLookup.id(message.id()) + ' ', message);
+  }
+
+  private MessageLines linesFor(List<ChatMessage> messages) {
+    Map<Address, String> names =
+        link.names(messages.stream().flatMap(message -> message.users().stream()).toList());
+    return new MessageLines(
+        self, user -> name(user, names), one -> ' ' + MessageLookup.id(one.id()));
+  }
+
+  /** Describes a reaction, a vote, an edit, a delete or a new timer. */
+  String change(ChatMessage change) {
+    Map<Address, String> names = link.names(change.users());
+    return ContentText.change(change, user -> name(user, names));
+  }
+
+  /** Describes an event if it changes the members or settings of the given group. */
+  Optional<String> groupChange(LiveEvent event, Recipient group) {
+    if (!(event instanceof LiveEvent.GroupChange change
+        && new Recipient.Group(change.op().chat()).equals(group))) {
+      return Optional.empty();
+    } else if (change.standing() == null) {
+      return Optional.of(Notices.NOT_MEMBER);
+    }
+    return link.await(link.chat().update(change).otherwise(Optional.empty()))
+        .map(
+            update -> {
+              Map<Address, String> names = link.names(update.users());
+              return update.describe(user -> name(user, names));
+            });
+  }
+
+  /** The name of a chat and a part of its id. A stranger's chat gets its whole id and no name. */
+  String title(Recipient chat) {
+    if (!link.await(link.chat().isAccepted(chat).otherwise(link.settings().isAccepted(chat, 0)))) {
+      return chat.toString();
+    }
+    String name =
+        chat instanceof Recipient.Peer peer
+            ? link.names(List.of(peer.address())).getOrDefault(peer.address(), "")
+            : link.await(link.chat().knownGroup(chat.chat(self)))
+                .map(GroupDetails::title)
+                .orElse("");
+    return title(chat, name);
+  }
+
+  private static String title(Recipient chat, String name) {
+    return name.isEmpty()
+        ? chat.toString()
+        : Printable.quoted(name) + " (" + Names.shortened(chat.toString()) + ')';
+  }
+
+  /** What to know before writing in a chat: a block, and changed keys. */
+  List<String> warnings(Recipient chat) {
+    return Stream.concat(blocked(chat).stream(), NewKeysCommand.notices(link, chat).stream())
+        .toList();
+  }
+
   private Duration kept() {
     return link.await(link.client().status().map(ReadReceipt::keptBy).otherwise(Limits.RETENTION));
   }
 
   /** Explains that a dialog is hidden, if its peer is blocked. */
-  Optional<String> blocked(Recipient with, String unblock) {
+  Optional<String> blocked(Recipient with) {
     return with instanceof Recipient.Peer peer
             && link.await(link.chat().blocked()).contains(peer.address())
-        ? Optional.of(Notices.hidden(with, unblock))
+        ? Optional.of(Notices.hidden(with))
         : Optional.empty();
   }
 
@@ -118,19 +179,7 @@ final class ChatFormat {
 
   /** The lines of an inbox. The chats of strangers come last, under a heading. */
   List<String> inbox(List<Conversation> conversations) {
-    List<Recipient> unanswered =
-        conversations.stream()
-            .filter(line -> !line.accepted())
-            .map(Conversation::recipient)
-            .toList();
-    // Without a node, they are all shown as message requests.
-    Set<Recipient> known =
-        link.await(link.chat().fromFellowMembers(unanswered).otherwise(Set.of()));
-    Map<Boolean, List<Conversation>> byRequest =
-        conversations.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    line -> !line.accepted() && !known.contains(line.recipient())));
+    Map<Boolean, List<Conversation>> byRequest = partitionByRequest(conversations);
     List<Conversation> chats = byRequest.get(false);
     List<Conversation> requests = byRequest.get(true);
     Map<Address, String> names = link.names(chats.stream().flatMap(ChatFormat::users).toList());
@@ -154,6 +203,46 @@ final class ChatFormat {
       requests.forEach(line -> lines.add(inbox(line, Map.of(), false, marks(line, settings, now))));
     }
     return lines;
+  }
+
+  /** A short line for each chat, with the name by which it can be opened. */
+  List<String> chats(List<Conversation> conversations) {
+    Map<Boolean, List<Conversation>> byRequest = partitionByRequest(conversations);
+    Map<Address, String> names =
+        link.names(
+            byRequest.get(false).stream()
+                .map(Conversation::peer)
+                .filter(Objects::nonNull)
+                .toList());
+    List<String> lines = new ArrayList<>();
+    for (Conversation chat : byRequest.get(false)) {
+      String name = chat.peer() == null ? chat.title() : names.getOrDefault(chat.peer(), "");
+      lines.add(unread(chat) + "  " + title(chat.recipient(), name));
+    }
+    byRequest
+        .get(true)
+        .forEach(chat -> lines.add(unread(chat) + "  " + chat.recipient() + " (message request)"));
+    return lines;
+  }
+
+  private Map<Boolean, List<Conversation>> partitionByRequest(List<Conversation> conversations) {
+    List<Recipient> unanswered =
+        conversations.stream()
+            .filter(line -> !line.accepted())
+            .map(Conversation::recipient)
+            .toList();
+    // Without a node, they are all shown as message requests.
+    Set<Recipient> known =
+        link.await(link.chat().fromFellowMembers(unanswered).otherwise(Set.of()));
+    return conversations.stream()
+        .collect(
+            Collectors.partitioningBy(
+                line -> !line.accepted() && !known.contains(line.recipient())));
+  }
+
+  private static String unread(Conversation chat) {
+    String count = chat.unread() + (chat.unreadCapped() ? "+" : "");
+    return chat.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", count);
   }
 
   /** What the user has chosen for a chat. */
@@ -197,8 +286,7 @@ final class ChatFormat {
     StringBuilder text = new StringBuilder();
     long ms = line.activityMs();
     text.append(ms == 0 ? " ".repeat(16) : TimeText.date(ms)).append("  ");
-    String unread = line.unread() + (line.unreadCapped() ? "+" : "");
-    text.append(line.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", unread));
+    text.append(unread(line));
     text.append(isMentioned ? " @ " : "   ").append(line.recipient());
     String title = line.peer() == null ? line.title() : names.getOrDefault(line.peer(), "");
     if (self.equals(line.peer())) {

@@ -2,6 +2,7 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import io.vertx.core.Future;
 import java.util.List;
@@ -19,8 +20,9 @@ final class DeleteCommand extends MessageCommand {
   }
 
   @Override
-  Future<Sent> send(BlockingClient link) {
-    return link.chat().delete(in.get(), ids.get().stream().map(id -> wholeId(link, id)).toList());
+  Future<Sent> send(BlockingClient link, Recipient recipient) {
+    return link.chat()
+        .delete(recipient, ids.get().stream().map(id -> wholeId(link, recipient, id)).toList());
   }
 
   /** The delete of own messages names only their ids, so no warning about plain text is due. */

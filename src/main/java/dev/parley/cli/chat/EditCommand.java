@@ -2,6 +2,7 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import io.vertx.core.Future;
 
@@ -17,9 +18,13 @@ final class EditCommand extends MessageCommand {
   }
 
   @Override
-  Future<Sent> send(BlockingClient link) {
+  Future<Sent> send(BlockingClient link, Recipient recipient) {
     String words = textOrInput(text.get());
     return link.chat()
-        .edit(in.get(), wholeId(link, id.get()), words, markup.of(link, in.get(), words));
+        .edit(
+            recipient,
+            wholeId(link, recipient, id.get()),
+            words,
+            markup.of(link, recipient, words));
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.text.HistorySetting;
+import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
 import dev.parley.cli.shell.Argument;
@@ -58,8 +58,8 @@ final class GroupCommand extends Command {
   private final class Create extends Command implements Runnable {
 
     private final Argument<String> title = parameter("TITLE", String.class);
-    private final Argument<List<Address>> members =
-        parameters(MEMBER, Address.class, "The initial members.").optional();
+    private final Argument<List<String>> members =
+        parameters(MEMBER, String.class, "The initial members.").optional();
     private final Argument<Boolean> listed =
         flag("--listed", "Everybody in the private network can find it, and join.");
 
@@ -94,7 +94,7 @@ final class GroupCommand extends Command {
           return;
         }
         Map<Address, Role> roles = new LinkedHashMap<>();
-        members.get().forEach(member -> roles.put(member, Role.MEMBER));
+        members.get().forEach(member -> roles.put(link.resolve().user(member), Role.MEMBER));
         printChat(
             link.await(link.client().groups().create(kind, title.get(), roles, history.get())));
       }
@@ -103,8 +103,8 @@ final class GroupCommand extends Command {
 
   private final class Add extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
-    private final Argument<Address> member = parameter(MEMBER, Address.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
+    private final Argument<String> member = parameter(MEMBER, String.class);
     private final Argument<Boolean> admin = flag("--admin", "As an admin.");
     private final Argument<Boolean> yes = flag("--yes", YES);
 
@@ -115,16 +115,18 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
+        Hash groupId = link.resolve().group(group.get());
+        Address user = link.resolve().user(member.get());
         Role role = admin.get() ? Role.ADMIN : Role.MEMBER;
-        change(link, yes.get(), groups -> groups.add(group.get(), member.get(), role));
+        change(link, yes.get(), groups -> groups.add(groupId, user, role));
       }
     }
   }
 
   private final class Remove extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
-    private final Argument<Address> member = parameter(MEMBER, Address.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
+    private final Argument<String> member = parameter(MEMBER, String.class);
     private final Argument<Boolean> added =
         flag("--added", "Also remove all users that the member added, or let in by a link.");
     private final Argument<Boolean> undo =
@@ -141,10 +143,12 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
+        Hash groupId = link.resolve().group(group.get());
+        Address user = findMember(link, groupId, member.get());
         if (undo.get()) {
-          undo(link, group.get(), member.get(), yes.get());
+          undo(link, groupId, user, yes.get());
         } else {
-          remove(link, group.get(), member.get(), added.get(), yes.get());
+          remove(link, groupId, user, added.get(), yes.get());
         }
       }
     }
@@ -152,9 +156,9 @@ final class GroupCommand extends Command {
 
   private final class Renew extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
-    private final Argument<List<Address>> without =
-        repeatableOption("--without", MEMBER, Address.class, "A member to leave out; repeatable.");
+    private final Argument<String> group = parameter(GROUP, String.class);
+    private final Argument<List<String>> without =
+        repeatableOption("--without", MEMBER, String.class, "A member to leave out; repeatable.");
 
     Renew() {
       super(
@@ -166,15 +170,21 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        printChat(link.await(link.encrypted().renewGroup(group.get(), Set.copyOf(without.get()))));
+        Hash groupId = link.resolve().group(group.get());
+        Set<Address> excluded =
+            without.get().stream()
+                .map(name -> findMember(link, groupId, name))
+                .collect(Collectors.toSet());
+        printChat(link.await(link.encrypted().renewGroup(groupId, excluded)));
       }
     }
   }
 
   private final class Replace extends Command implements Runnable {
-    private final Argument<Address> old = parameter("OLD_ADDRESS", Address.class);
-    private final Argument<List<Hash>> groups =
-        parameters(GROUP, Hash.class, "By default all groups in which you can do that.").optional();
+    private final Argument<String> old = parameter("PERSON", String.class);
+    private final Argument<List<String>> groups =
+        parameters(GROUP, String.class, "By default all groups in which you can do that.")
+            .optional();
     private final Argument<Boolean> yes = flag("--yes", YES);
 
     Replace() {
@@ -187,7 +197,9 @@ final class GroupCommand extends Command {
         NewKey change = NewKeysCommand.find(link, old.get());
         KeyChangeClient changes = link.chat().keyChanges();
         List<Hash> chosen =
-            groups.get().isEmpty() ? link.await(changes.groupsToUpdate(change)) : groups.get();
+            groups.get().isEmpty()
+                ? link.await(changes.groupsToUpdate(change))
+                : groups.get().stream().map(link.resolve()::group).toList();
         if (chosen.isEmpty()) {
           throw new Failure("you are no admin of a group that waits for this key");
         }
@@ -213,7 +225,7 @@ final class GroupCommand extends Command {
 
   private final class Title extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
     private final Argument<String> title = parameter("TITLE", String.class);
 
     Title() {
@@ -223,14 +235,15 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        chat.print(link.await(link.client().groups().setTitle(group.get(), title.get())));
+        Hash groupId = link.resolve().group(group.get());
+        chat.print(link.await(link.client().groups().setTitle(groupId, title.get())));
       }
     }
   }
 
   private final class Description extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
     private final Argument<String> text =
         parameter("TEXT", String.class, "Up to 500 bytes; \"\" removes it. Only admins can set it.")
             .optional();
@@ -244,11 +257,12 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
+        Hash groupId = link.resolve().group(group.get());
         if (text.get() != null) {
-          chat.print(link.await(link.client().groups().setDescription(group.get(), text.get())));
+          chat.print(link.await(link.client().groups().setDescription(groupId, text.get())));
           return;
         }
-        String description = link.await(link.chat().group(group.get())).description();
+        String description = link.await(link.chat().group(groupId)).description();
         chat.print(
             JsonObject.of("description", description),
             description.lines().map(Printable::of).collect(Collectors.joining("\n")));
@@ -258,7 +272,7 @@ final class GroupCommand extends Command {
 
   private final class History extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
     private final Argument<String> setting =
         parameter("on|off", String.class, "Only admins can change it.").optional();
 
@@ -274,20 +288,20 @@ final class GroupCommand extends Command {
         throw wrongUsage("Give either on or off");
       }
       try (BlockingClient link = chat.open()) {
+        Hash groupId = link.resolve().group(group.get());
         if (setting.get() != null) {
-          chat.print(
-              link.await(link.chat().setHistory(group.get(), HistorySetting.parse(setting.get()))));
+          chat.print(link.await(link.chat().setHistory(groupId, setting.get().equals("on"))));
           return;
         }
-        boolean isOn = link.await(link.chat().group(group.get())).hasHistory();
-        chat.print(JsonObject.of("history", isOn), HistorySetting.state(isOn));
+        boolean isOn = link.await(link.chat().group(groupId)).hasHistory();
+        chat.print(JsonObject.of("history", isOn), GroupInfoText.history(isOn));
       }
     }
   }
 
   private final class Leave extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
 
     Leave() {
       super("Leave the group.");
@@ -296,14 +310,15 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        change(link, false, groups -> groups.leave(group.get()));
+        Hash groupId = link.resolve().group(group.get());
+        change(link, false, groups -> groups.leave(groupId));
       }
     }
   }
 
   private final class Members extends Command implements Runnable {
 
-    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> group = parameter(GROUP, String.class);
 
     Members() {
       super("List the members: roles, since when, and who added them.");
@@ -312,14 +327,13 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        List<Member> members = members(link, group.get());
+        Hash groupId = link.resolve().group(group.get());
+        List<Member> members = members(link, groupId);
         if (chat.json()) {
           members.forEach(member -> out().println(ChatJson.member(member).encode()));
         } else {
           new ChatFormat(link).members(members).forEach(out()::println);
-          err()
-              .println(
-                  HistorySetting.state(link.await(link.chat().group(group.get())).hasHistory()));
+          err().println(GroupInfoText.history(link.await(link.chat().group(groupId)).hasHistory()));
         }
       }
     }
@@ -375,5 +389,9 @@ final class GroupCommand extends Command {
 
   private static List<Member> members(BlockingClient link, Hash group) {
     return link.await(link.encrypted().members(group)).members();
+  }
+
+  private static Address findMember(BlockingClient link, Hash group, String name) {
+    return link.resolve().user(name, () -> link.await(link.chat().group(group)).members().keySet());
   }
 }

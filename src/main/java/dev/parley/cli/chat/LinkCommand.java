@@ -7,13 +7,12 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hash;
 
 /** {@code parley chat group link}: makes, lists and revokes the links of a group. */
 final class LinkCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Hash> group = parameter("GROUP", Hash.class);
+  private final Argument<String> group = parameter("GROUP", String.class);
   private final LinkLimits limits = new LinkLimits(this, LinkOptions.GROUP, "");
   private final Argument<Boolean> list =
       flag("--list", "List the links and who came by them, instead of making one.");
@@ -48,11 +47,12 @@ final class LinkCommand extends Command implements Runnable {
     try (BlockingClient link = chat.open()) {
       LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes.get());
       if (list.get()) {
-        actions.list(group.get());
+        actions.list(link.resolve().group(group.get()));
       } else if (revokes) {
-        actions.revoke(group.get(), revoke.get(), throwOut.get());
+        actions.revoke(link.resolve().group(group.get()), revoke.get(), throwOut.get());
       } else {
-        actions.print(link.await(link.chat().links().forGroup(group.get(), options)));
+        actions.print(
+            link.await(link.chat().links().forGroup(link.resolve().group(group.get()), options)));
       }
     }
   }

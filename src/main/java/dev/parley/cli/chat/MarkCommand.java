@@ -13,7 +13,7 @@ import dev.parley.protocol.Hlc;
 final class MarkCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
   private final Argument<String> position =
       parameter(
               "POSITION",
@@ -29,13 +29,15 @@ final class MarkCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      long read = position.get() == null ? latest(link) : Hlc.parse(position.get(), "POSITION");
-      chat.print(link.await(link.client().markRead(with.get(), read)));
+      Recipient recipient = link.resolve().chat(with.get());
+      long read =
+          position.get() == null ? latest(link, recipient) : Hlc.parse(position.get(), "POSITION");
+      chat.print(link.await(link.client().markRead(recipient, read)));
     }
   }
 
-  private long latest(BlockingClient link) {
-    MessagePage page = link.await(link.client().messages(with.get(), MessageFilter.latest(1)));
+  private long latest(BlockingClient link, Recipient recipient) {
+    MessagePage page = link.await(link.client().messages(recipient, MessageFilter.latest(1)));
     if (page.messages().isEmpty()) {
       throw new Failure("there is no message to mark as read");
     }

@@ -16,27 +16,27 @@ abstract class MessageCommand extends Command implements Runnable {
   static final String ID_HELP = "The beginning of the message's id, which `read --ids` shows.";
 
   final ChatCommand chat;
-  final Argument<Recipient> in = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> in = parameter(ChatCommand.RECIPIENT, String.class);
 
   MessageCommand(ChatCommand chat, String... description) {
     super(description);
     this.chat = chat;
   }
 
-  abstract Future<Sent> send(BlockingClient link);
+  abstract Future<Sent> send(BlockingClient link, Recipient recipient);
 
   void print(Sent sent) {
     chat.print(sent);
   }
 
-  final Hash wholeId(BlockingClient link, String id) {
-    return new MessageLookup(link, in.get()).wholeId(id);
+  static Hash wholeId(BlockingClient link, Recipient recipient, String id) {
+    return new MessageLookup(link.chat(), recipient).wholeId(id);
   }
 
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      print(link.await(send(link)));
+      print(link.await(send(link, link.resolve().chat(in.get()))));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);
     }

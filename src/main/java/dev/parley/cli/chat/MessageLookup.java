@@ -1,9 +1,11 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.shell.BlockingClient;
+import static dev.parley.cli.shell.Await.await;
+
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.content.Attachment;
@@ -17,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Finds the message of a chat whose id begins with what a user has typed. */
-record MessageLookup(BlockingClient link, Recipient with) {
+record MessageLookup(ChatClient client, Recipient with) {
 
   private static final int PAGE = 500;
   private static final int SHOWN_DIGITS = 8;
@@ -39,7 +41,8 @@ record MessageLookup(BlockingClient link, Recipient with) {
   /** The whole id of a message. One that is whole already costs no request. */
   Hash wholeId(String id) {
     if (!id.matches("[0-9a-f]{4,64}")) {
-      throw new Failure("the id of a message has 4 to 64 hex digits; `read --ids` shows it");
+      throw new Failure(
+          "the id of a message has 4 to 64 hex digits; `parley chat read --ids` shows it");
     }
     return id.length() == 2 * Hash.LENGTH ? Hash.parse(id) : find("message", id, any -> true).id();
   }
@@ -47,7 +50,7 @@ record MessageLookup(BlockingClient link, Recipient with) {
   private ChatMessage find(String noun, String id, Predicate<ChatMessage> wanted) {
     MessageFilter filter = MessageFilter.latest(PAGE);
     while (filter != null) {
-      ChatPage page = link.await(link.chat().messages(with, filter)).page();
+      ChatPage page = await(client.messages(with, filter)).page();
       List<ChatMessage> found =
           page.messages().stream()
               .filter(message -> message.id().toHex().startsWith(id))
@@ -73,7 +76,7 @@ record MessageLookup(BlockingClient link, Recipient with) {
     for (FileDownload file : message.downloads()) {
       file.onProgress(progress.of(file.file()));
       try {
-        saved.accept(file.file(), link.await(link.chat().files().save(file, directory)));
+        saved.accept(file.file(), await(client.save(file, directory)));
       } catch (FileException e) {
         if (!e.isLost()) {
           throw e;

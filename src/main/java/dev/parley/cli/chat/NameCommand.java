@@ -15,8 +15,8 @@ final class NameCommand extends Command implements Runnable {
   private final ChatCommand chat;
   private final Argument<String> name =
       parameter("NAME", String.class, "At most 64 bytes; an empty one removes yours.").optional();
-  private final Argument<Address> other =
-      option("--of", "ADDRESS", Address.class, "Show somebody else's name.");
+  private final Argument<String> other =
+      option("--of", "PERSON", String.class, "Show somebody else's name.");
 
   NameCommand(ChatCommand chat) {
     super(
@@ -32,7 +32,8 @@ final class NameCommand extends Command implements Runnable {
         link.await(link.encrypted().setName(name.get()));
         return;
       }
-      Address user = other.get() == null ? link.client().address() : other.get();
+      Address user =
+          other.get() == null ? link.client().address() : link.resolve().user(other.get());
       String found = link.await(link.encrypted().names(List.of(user))).get(user);
       if (found == null) {
         throw new Failure(user + " has no name");

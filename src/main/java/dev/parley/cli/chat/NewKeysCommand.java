@@ -7,6 +7,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.KeyChangeClient;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
@@ -18,12 +19,9 @@ import java.util.Set;
 final class NewKeysCommand extends Command implements Runnable {
   private final ChatCommand chat;
 
-  private final Argument<Address> accept =
+  private final Argument<String> accept =
       option(
-          "--accept",
-          "OLD_ADDRESS",
-          Address.class,
-          "Go on with the new key, in the same conversation.");
+          "--accept", "PERSON", String.class, "Go on with the new key, in the same conversation.");
 
   NewKeysCommand(ChatCommand chat) {
     super("List who in your private network has a new key, and who has confirmed that.");
@@ -58,8 +56,12 @@ final class NewKeysCommand extends Command implements Runnable {
     }
   }
 
-  static NewKey find(BlockingClient link, Address old) {
-    return link.await(link.encrypted().readKeyChanges())
+  /** Finds a key change by the name or the address of the old key. */
+  static NewKey find(BlockingClient link, String person) {
+    KeyChanges changes = link.await(link.encrypted().readKeyChanges());
+    Address old =
+        link.resolve().user(person, () -> changes.all().stream().map(NewKey::old).toList());
+    return changes
         .newKey(old)
         .orElseThrow(() -> new Failure(old + " has no new key: see `parley chat newkeys`"));
   }

@@ -6,7 +6,6 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.media.ProfilePicture;
-import dev.parley.protocol.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ final class PictureCommand extends Command implements Callable<Integer> {
   private final ChatCommand chat;
 
   /** Null for the user's own picture. */
-  private final Argument<Hash> group;
+  private final Argument<String> group;
 
   private final Argument<Path> file;
   private final Argument<Boolean> remove;
@@ -31,7 +30,7 @@ final class PictureCommand extends Command implements Callable<Integer> {
   private PictureCommand(ChatCommand chat, boolean isOfGroup, String summary) {
     super(summary, "It is not encrypted: those who run nodes can see it.");
     this.chat = chat;
-    group = isOfGroup ? parameter("GROUP", Hash.class) : null;
+    group = isOfGroup ? parameter("GROUP", String.class) : null;
     file =
         parameter("FILE", Path.class, "A PNG, JPEG or WebP of at most 4 KiB and 512 x 512 pixels.")
             .optional();
@@ -56,7 +55,9 @@ final class PictureCommand extends Command implements Callable<Integer> {
       if (group == null) {
         link.await(link.encrypted().setPicture(picture));
       } else {
-        chat.print(link.await(link.client().groups().setPicture(group.get(), picture)));
+        chat.print(
+            link.await(
+                link.client().groups().setPicture(link.resolve().group(group.get()), picture)));
       }
     }
     return 0;

@@ -12,7 +12,7 @@ final class PinCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final boolean isPin;
-  private final Argument<Hash> group = parameter("GROUP", Hash.class);
+  private final Argument<String> group = parameter("GROUP", String.class);
   private final Argument<String> id = parameter("ID", String.class, MessageCommand.ID_HELP);
 
   private PinCommand(ChatCommand chat, boolean isPin, String... description) {
@@ -37,8 +37,8 @@ final class PinCommand extends Command implements Runnable {
   public void run() {
     try (BlockingClient link = chat.open()) {
       ChatClient client = link.chat();
-      Hash groupId = group.get();
-      Hash message = new MessageLookup(link, new Recipient.Group(groupId)).wholeId(id.get());
+      Hash groupId = link.resolve().group(group.get());
+      Hash message = new MessageLookup(link.chat(), new Recipient.Group(groupId)).wholeId(id.get());
       chat.print(link.await(isPin ? client.pin(groupId, message) : client.unpin(groupId, message)));
     }
   }

@@ -4,6 +4,7 @@ import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
@@ -69,7 +70,7 @@ final class PollCommand extends MessageCommand {
   }
 
   @Override
-  Future<Sent> send(BlockingClient link) {
+  Future<Sent> send(BlockingClient link, Recipient recipient) {
     Poll poll =
         at.get() == null
             ? Poll.of(question.get(), options.get()).withSeveral(several.get())
@@ -77,6 +78,6 @@ final class PollCommand extends MessageCommand {
                 question.get(), at.get(), Objects.requireNonNullElse(length.get(), Duration.ZERO));
     // The dialog's timer may be known only to the other devices.
     link.syncIfDue();
-    return link.chat().send(in.get(), Outgoing.of(poll).withConcern(WriteConcern.COMMITTED));
+    return link.chat().send(recipient, Outgoing.of(poll).withConcern(WriteConcern.COMMITTED));
   }
 }

@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import dev.parley.cli.chat.text.EmojiNames;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import io.vertx.core.Future;
 
@@ -28,8 +29,8 @@ final class ReactCommand extends MessageCommand {
   }
 
   @Override
-  Future<Sent> send(BlockingClient link) {
+  Future<Sent> send(BlockingClient link, Recipient recipient) {
     String reaction = remove.get() || emoji.get().isEmpty() ? "" : EmojiNames.parse(emoji.get());
-    return link.chat().react(in.get(), wholeId(link, id.get()), reaction);
+    return link.chat().react(recipient, wholeId(link, recipient, id.get()), reaction);
   }
 }

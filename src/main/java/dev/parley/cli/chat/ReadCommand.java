@@ -23,7 +23,7 @@ import java.util.Optional;
 final class ReadCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
   private final PageOptions paging = new PageOptions(this, "messages");
   private final Argument<Boolean> ids =
       flag(
@@ -45,19 +45,20 @@ final class ReadCommand extends Command implements Runnable {
   public void run() {
     try (BlockingClient link = chat.open()) {
       link.sync();
+      Recipient recipient = link.resolve().chat(with.get());
       Answer<ChatPage> answer =
           link.await(
               pinned.get()
-                  ? pinnedPage(link)
-                  : link.chat().messages(with.get(), paging.messages()));
+                  ? pinnedPage(link, recipient)
+                  : link.chat().messages(recipient, paging.messages()));
       chat.explain(answer);
       ChatPage page = answer.page();
       ChatFormat format = new ChatFormat(link);
       if (page.all().isEmpty()) {
-        format.blocked(with.get(), "parley chat unblock").ifPresent(err()::println);
+        format.blocked(recipient).ifPresent(err()::println);
       }
       Optional<GroupDetails> group =
-          with.get() instanceof Recipient.Group it
+          recipient instanceof Recipient.Group it
               ? link.await(link.chat().knownGroup(it.chat()))
               : Optional.empty();
       List<Hash> pins = group.map(GroupDetails::pins).orElse(List.of());
@@ -72,7 +73,7 @@ final class ReadCommand extends Command implements Runnable {
         format.dated(page, peerRead, ids.get(), pins).forEach(out()::println);
       }
       if (!answer.isLocal()) {
-        NewKeysCommand.notices(link, with.get()).forEach(err()::println);
+        NewKeysCommand.notices(link, recipient).forEach(err()::println);
         explainOwnKeys(link, page);
       }
       if (page.next() != null) {
@@ -81,8 +82,8 @@ final class ReadCommand extends Command implements Runnable {
     }
   }
 
-  private Future<Answer<ChatPage>> pinnedPage(BlockingClient link) {
-    if (!(with.get() instanceof Recipient.Group group)) {
+  private Future<Answer<ChatPage>> pinnedPage(BlockingClient link, Recipient recipient) {
+    if (!(recipient instanceof Recipient.Group group)) {
       throw wrongUsage("only a group has pinned messages");
     }
     return link.chat()

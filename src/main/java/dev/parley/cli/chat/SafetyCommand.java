@@ -14,7 +14,7 @@ import java.util.Optional;
 final class SafetyCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Address> other = parameter("ADDRESS", Address.class);
+  private final Argument<String> other = parameter("PERSON", String.class);
 
   private final Argument<Boolean> verified =
       flag("--verified", "Note on all your devices that the numbers are the same.");
@@ -31,14 +31,15 @@ final class SafetyCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
+      Address user = link.resolve().user(other.get());
       if (verified.get() || unverified.get()) {
-        link.await(link.chat().devices().setVerified(other.get(), verified.get()));
+        link.await(link.chat().devices().setVerified(user, verified.get()));
         chat.warnIfUnsent(link);
       } else {
         link.sync();
       }
-      String number = SafetyNumber.of(link.client().address(), other.get());
-      Optional<Instant> since = link.settings().verifiedAt(other.get());
+      String number = SafetyNumber.of(link.client().address(), user);
+      Optional<Instant> since = link.settings().verifiedAt(user);
       if (chat.json()) {
         JsonObject json = new JsonObject().put("number", number);
         since.ifPresent(time -> json.put("verified_ts", time.toEpochMilli()));

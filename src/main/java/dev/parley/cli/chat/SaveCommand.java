@@ -3,7 +3,6 @@ package dev.parley.cli.chat;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
-import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.content.Attachment;
 import io.vertx.core.json.JsonObject;
@@ -14,7 +13,7 @@ import java.util.Objects;
 final class SaveCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
   private final Argument<String> id =
       parameter(
               "ID",
@@ -35,7 +34,7 @@ final class SaveCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.openWithEventLoop()) {
-      MessageLookup lookup = new MessageLookup(link, with.get());
+      MessageLookup lookup = new MessageLookup(link.chat(), link.resolve().chat(with.get()));
       ChatMessage found = lookup.file(Objects.requireNonNullElse(id.get(), ""));
       lookup.save(
           found,

@@ -1,27 +1,18 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.CheckedSearch;
-import dev.parley.cli.chat.screen.SearchQuery;
 import dev.parley.cli.chat.text.FetchText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
-import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.client.store.ChatStorage;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Role;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** {@code parley chat search}: searches what the user has read on this device. */
 final class SearchCommand extends Command implements Runnable {
@@ -31,11 +22,11 @@ final class SearchCommand extends Command implements Runnable {
   private final Argument<String> from =
       option(
           "--from",
-          "WHO",
+          "PERSON",
           String.class,
-          "Only what this user wrote: an address, the beginning of a name, or `me`.");
-  private final Argument<Recipient> in =
-      option("--in", ChatCommand.RECIPIENT, Recipient.class, "Only in this chat.");
+          "Only what this user wrote: an address, a name, or `me`.");
+  private final Argument<String> in =
+      option("--in", ChatCommand.RECIPIENT, String.class, "Only in this chat.");
   private final PageOptions paging = new PageOptions(this, "messages");
 
   SearchCommand(ChatCommand chat) {
@@ -60,7 +51,10 @@ final class SearchCommand extends Command implements Runnable {
       ChatPage page =
           link.await(
               search.search(
-                  String.join(" ", words.get()), in.get(), author(link), paging.messages()));
+                  String.join(" ", words.get()),
+                  in.get() == null ? null : link.resolve().chat(in.get()),
+                  author(link),
+                  paging.messages()));
       if (search.outage() != null) {
         err()
             .println(
@@ -96,31 +90,7 @@ final class SearchCommand extends Command implements Runnable {
       return null;
     } else if (who.equals("me")) {
       return link.chat().address();
-    } else if (who.isBlank() || who.startsWith("0x")) {
-      return Address.parse(who);
     }
-    ChatStorage storage = chat.storage();
-    Map<Address, String> names =
-        link.names(
-            link
-                .await(link.chat().conversations(InboxFilter.ALL, 500, null))
-                .page()
-                .conversations()
-                .stream()
-                .flatMap(line -> writers(line, storage))
-                .distinct()
-                .toList());
-    return SearchQuery.only(who, names.keySet().stream(), names::get);
-  }
-
-  /** The peer of a dialog, those who are or were in a group, or the admins of a channel. */
-  private static Stream<Address> writers(Conversation line, ChatStorage storage) {
-    if (line.peer() != null) {
-      return Stream.of(line.peer());
-    }
-    return Stream.ofNullable(storage.groups().state(line.chat()))
-        .flatMap(group -> group.users().entrySet().stream())
-        .filter(user -> line.kind() != ChatKind.CHANNEL || user.getValue().role() == Role.ADMIN)
-        .map(Map.Entry::getKey);
+    return link.resolve().user(who);
   }
 }

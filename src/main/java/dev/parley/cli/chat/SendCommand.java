@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 final class SendCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;
-  private final Argument<Recipient> to = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> to = parameter(ChatCommand.RECIPIENT, String.class);
   private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP).optional();
   private final Argument<List<Path>> files =
       repeatableOption(
@@ -71,15 +71,18 @@ final class SendCommand extends Command implements Callable<Void> {
     try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openWithEventLoop()) {
       // The dialog's timer may be known only to the other devices.
       link.syncIfDue();
+      Recipient recipient = link.resolve().chat(to.get());
       Hash replyTo =
-          reply.get() == null ? null : new MessageLookup(link, to.get()).wholeId(reply.get());
+          reply.get() == null
+              ? null
+              : new MessageLookup(link.chat(), recipient).wholeId(reply.get());
       Outgoing message =
           new Outgoing(words, replyTo, uploads, concern())
-              .withMarkup(markup.of(link, to.get(), words));
+              .withMarkup(markup.of(link, recipient, words));
       Sent sent =
-          link.await(link.chat().send(to.get(), plain.get() ? message.unencrypted() : message));
+          link.await(link.chat().send(recipient, plain.get() ? message.unencrypted() : message));
       chat.print(sent);
-      new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
+      new ChatFormat(link).blocked(recipient).ifPresent(err()::println);
       if (replicated.get() && !sent.receipt().isReplicated()) {
         throw new Failure("the message was sent, but no second node has confirmed it");
       }

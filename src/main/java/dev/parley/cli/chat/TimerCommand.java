@@ -14,7 +14,7 @@ import java.time.Duration;
 final class TimerCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
   private final Argument<Duration> time =
       parameter("TIME", Duration.class, "Such as 30s, 5m, 8h, 1d or 4w; `off` turns it off.")
           .parsedBy(TimerText::parse)
@@ -30,12 +30,13 @@ final class TimerCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
+      Recipient recipient = link.resolve().chat(with.get());
       link.syncIfDue();
       if (time.get() != null) {
-        chat.print(link.await(link.chat().setTimer(with.get(), time.get())));
+        chat.print(link.await(link.chat().setTimer(recipient, time.get())));
         return;
       }
-      Duration timer = link.await(link.chat().timer(with.get()));
+      Duration timer = link.await(link.chat().timer(recipient));
       JsonObject json = JsonObject.of("seconds", timer.toSeconds());
       chat.print(json, TimerText.state(timer));
     } catch (MissingKeysException | NoEncryptionException e) {

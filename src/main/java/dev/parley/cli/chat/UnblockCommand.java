@@ -1,14 +1,16 @@
 package dev.parley.cli.chat;
 
+import static dev.parley.cli.shell.Await.await;
+
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
-import dev.parley.protocol.Address;
+import dev.parley.client.chat.NameResolver;
 
 /** {@code parley chat unblock}: shows a blocked user's messages again. */
 final class UnblockCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<Address> user = parameter("ADDRESS", Address.class);
+  private final Argument<String> user = parameter("PERSON", String.class);
 
   UnblockCommand(ChatCommand chat) {
     super("Show again what somebody writes, also what they wrote while they were blocked.");
@@ -17,6 +19,9 @@ final class UnblockCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    chat.share(client -> client.unblock(user.get()));
+    chat.share(
+        client ->
+            client.unblock(
+                new NameResolver(client).user(user.get(), () -> await(client.blocked()))));
   }
 }

@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import dev.parley.cli.chat.text.PollText;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import io.vertx.core.Future;
 import java.util.List;
@@ -19,8 +20,8 @@ final class VoteCommand extends MessageCommand {
   }
 
   @Override
-  Future<Sent> send(BlockingClient link) {
+  Future<Sent> send(BlockingClient link, Recipient recipient) {
     List<Integer> options = PollText.parseVote(numbers.get());
-    return link.chat().vote(in.get(), wholeId(link, id.get()), options);
+    return link.chat().vote(recipient, wholeId(link, recipient, id.get()), options);
   }
 }

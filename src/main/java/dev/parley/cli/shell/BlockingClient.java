@@ -5,6 +5,7 @@ import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.NameResolver;
 import dev.parley.client.chat.Names;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.DeviceStore;
@@ -90,6 +91,11 @@ public final class BlockingClient implements AutoCloseable {
   /** The same client for chatting. */
   public ChatClient chat() {
     return chat;
+  }
+
+  /** Finds the users and groups that the arguments of a command name. */
+  public NameResolver resolve() {
+    return new NameResolver(chat);
   }
 
   /** The same client with encryption. */

@@ -13,7 +13,7 @@ public final class BlockingEvents implements AutoCloseable {
   /** At most one event, or the failure that ended the stream. */
   private final BlockingQueue<Object> next = new LinkedBlockingQueue<>();
 
-  BlockingEvents(ReadStream<ChatEvent> stream) {
+  public BlockingEvents(ReadStream<ChatEvent> stream) {
     this.stream = stream.pause().exceptionHandler(next::add).handler(next::add);
   }
 

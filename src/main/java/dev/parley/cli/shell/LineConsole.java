@@ -2,8 +2,8 @@ package dev.parley.cli.shell;
 
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /** The user interface of interactive chats: lines of input, lines of output. */
@@ -36,18 +36,29 @@ public interface LineConsole extends AutoCloseable {
    * @return the exit code of the command
    */
   default int processLines(Consumer<String> lines) throws InterruptedException {
-    BlockingQueue<Integer> end = new ArrayBlockingQueue<>(1);
+    CompletableFuture<Integer> end = new CompletableFuture<>();
     read(
         input -> {
-          if (input instanceof Input.Typed typed && !typed.line().strip().equals("/quit")) {
-            lines.accept(typed.line().strip());
-          } else if (input instanceof Input.TooLong) {
-            show("!! not sent: the line is too long for a message");
-          } else {
-            end.offer(input instanceof Input.Interrupted ? INTERRUPTED : 0);
+          if (end.isDone()) {
+            return;
+          }
+          try {
+            if (input instanceof Input.Typed typed && !typed.line().strip().equals("/quit")) {
+              lines.accept(typed.line().strip());
+            } else if (input instanceof Input.TooLong) {
+              show("!! not sent: the line is too long for a message");
+            } else {
+              end.complete(input instanceof Input.Interrupted ? INTERRUPTED : 0);
+            }
+          } catch (RuntimeException e) {
+            end.completeExceptionally(e);
           }
         });
-    return end.take();
+    try {
+      return end.get();
+    } catch (ExecutionException e) {
+      throw (RuntimeException) e.getCause();
+    }
   }
 
   /** Shows a line above the one that is being typed. */

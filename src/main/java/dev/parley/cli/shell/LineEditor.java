@@ -19,7 +19,7 @@ import org.jline.terminal.Size;
 import org.jline.terminal.TerminalBuilder;
 
 /** A terminal with an input line below the messages. Its history isn't stored, for privacy. */
-public final class LineEditor implements LineConsole {
+final class LineEditor implements LineConsole {
 
   private static final String PROMPT = "> ";
   private static final long CLOSING_MILLIS = 1_000;
@@ -84,7 +84,7 @@ public final class LineEditor implements LineConsole {
   }
 
   /** Opens the terminal of this process, if it supports cursor movement. */
-  public static Optional<org.jline.terminal.Terminal> terminal() {
+  private static Optional<org.jline.terminal.Terminal> terminal() {
     String type = System.getenv("TERM");
     if (System.console() == null || type == null || type.equals("dumb")) {
       return Optional.empty();

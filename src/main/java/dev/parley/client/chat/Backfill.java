@@ -29,7 +29,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -65,8 +64,8 @@ final class Backfill {
     this.isWanted = isWanted;
   }
 
-  /** Fetches all messages of the accepted chats, or of some of them. */
-  FetchProgress fetchAll(Predicate<Recipient> selected, Consumer<FetchProgress> progress) {
+  /** Fetches all messages of the accepted chats. */
+  FetchProgress fetchAll(Consumer<FetchProgress> progress) {
     Coverage coverage = reader.storage.coverage();
     long listedMs = plain.nowMs();
     requireWholeNode();
@@ -74,14 +73,13 @@ final class Backfill {
     Listing listing = sync.listing();
     boolean isListWhole = listing.fetchBoth(Conversations.MAX_CHATS, Conversations.MAX_CHATS);
     List<Recipient> accepted = acceptedAmong(listing.rows());
-    List<Recipient> chats = accepted.stream().filter(selected).toList();
     Runnable report =
         () -> {
           long reachedMs =
               left.isEmpty() ? 0 : Math.min(listedMs, left.element().reached().timeMs());
           progress.accept(coverage.setProgress(done, accepted.size(), reachedMs, listedMs));
         };
-    run(chats, 0, report);
+    run(accepted, 0, report);
     if (!isListWhole || done < accepted.size()) {
       return coverage.progress();
     }

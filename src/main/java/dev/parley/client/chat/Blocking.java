@@ -19,11 +19,6 @@ import java.util.TreeMap;
  */
 record Blocking(Address self, Set<Address> users, SharedSettings settings) {
 
-  /** Without the new keys of blocked users, which only the roster knows. */
-  static Blocking of(Address self, SharedSettings settings) {
-    return new Blocking(self, settings.blocked(), settings);
-  }
-
   boolean hides(Address user) {
     return users.contains(user) && !user.equals(self);
   }

@@ -62,10 +62,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +93,6 @@ public final class ChatClient {
   private final DevicesClient devices;
   private final LinkCleaner cleaner;
   private final KnownNodes nodes;
-  private final ReadReceipts receipts = new ReadReceipts();
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
   /** The streams that the program still has. */
@@ -132,6 +128,12 @@ public final class ChatClient {
 
   private Future<Boolean> isAccepted(EncryptedClient asker, Recipient chat) {
     return procedures.call(() -> new FellowChats(asker).isAccepted(chat, storage.shared().read()));
+  }
+
+  /** Returns false if a chat is the message request of a stranger. */
+  @Internal
+  public Future<Boolean> isAccepted(Recipient chat) {
+    return isAccepted(client, chat);
   }
 
   /** Creates a client. It connects with the first request. */
@@ -296,21 +298,13 @@ public final class ChatClient {
           ChatMessage message =
               writer.target(from, id, Actions::forward, "you cannot forward this message");
           Map<Address, String> names = await(names(message.users()));
-          return await(send(to, await(copy(message, user -> names.getOrDefault(user, "")))));
-        });
-  }
-
-  /** What to send to forward a text. */
-  Future<Outgoing> copy(ChatMessage message, Function<Address, String> name) {
-    // The names are read first, since they may belong to the caller's thread.
-    Outgoing text = Outgoing.forwarding((Content.Text) message.content(), name);
-    return procedures.call(
-        () -> {
-          Outgoing copy = text;
+          Outgoing copy =
+              Outgoing.forwarding(
+                  (Content.Text) message.content(), user -> names.getOrDefault(user, ""));
           for (FileDownload file : message.downloads()) {
             copy = copy.withFile(await(files.copy(file)));
           }
-          return copy;
+          return await(send(to, copy));
         });
   }
 
@@ -412,7 +406,7 @@ public final class ChatClient {
   }
 
   /** Erases in the background what is due. One run at a time is enough. */
-  void eraseDue() {
+  private void eraseDue() {
     if (isErasing.compareAndSet(false, true)) {
       procedures.start(reader::eraseDue).onComplete(done -> isErasing.set(false));
     }
@@ -540,26 +534,12 @@ public final class ChatClient {
    */
   @Internal
   public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
-    return fetch(chat -> true, progress);
-  }
-
-  /** The same for some of the accepted chats. */
-  @Internal
-  public Future<FetchProgress> fetch(Predicate<Recipient> chats, Consumer<FetchProgress> progress) {
-    return fetch(chats, progress, () -> true);
-  }
-
-  /**
-   * @param isWanted the run ends after the present step when this is false
-   */
-  Future<FetchProgress> fetch(
-      Predicate<Recipient> chats, Consumer<FetchProgress> progress, BooleanSupplier isWanted) {
     return procedures.call(
         () -> {
           // The ops that the device hands back may make further messages visible.
           reader.sync.handBack();
           await(devices.sync().otherwiseEmpty());
-          return new Backfill(reader, ChatReader.MAX_PAGE, isWanted).fetchAll(chats, progress);
+          return new Backfill(reader, ChatReader.MAX_PAGE, () -> true).fetchAll(progress);
         });
   }
 
@@ -626,6 +606,18 @@ public final class ChatClient {
   }
 
   /**
+   * Finds a chat by an address, a chat id, or a whole name or title, ignoring case. Names are
+   * looked up among the user's chats, their members and the people of the private network, but not
+   * among the message requests of strangers. Anybody can take a name, so store the result rather
+   * than the name.
+   *
+   * @return fails with {@link Malformed} if the name is unknown, or if several look like it
+   */
+  public Future<Recipient> findChat(String name) {
+    return procedures.call(() -> new NameResolver(this).chat(name));
+  }
+
+  /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
    *
    * @return fails with {@link Malformed} if it has control or invisible characters
@@ -671,7 +663,7 @@ public final class ChatClient {
                     .flatMap(IdentityBlob::picture));
   }
 
-  /** The title, the members and the latest changes of a group or channel. */
+  /** The title, the members and the settings of a group or channel. */
   public Future<GroupDetails> group(Hash chat) {
     return procedures.call(
         () -> {
@@ -692,8 +684,7 @@ public final class ChatClient {
   }
 
   private GroupDetails detailsOf(Hash chat, GroupState state) {
-    return GroupDetails.of(
-        state, client.knownGroupOps(chat), reader.blocking(), new Pins(reader, chat));
+    return GroupDetails.of(state, client.knownGroupOps(chat), address(), new Pins(reader, chat));
   }
 
   /**
@@ -810,15 +801,11 @@ public final class ChatClient {
    * Then it closes the client's connections, and ends its streams.
    */
   public Future<Void> close() {
-    Future<?> settled = Future.join(client.settleKeys(), receipts.flush());
+    Future<?> settled = client.settleKeys();
     return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
         .transform(done -> nodes.saveWrites())
         .transform(saved -> procedures.start(storage::release))
         .transform(released -> client.plain().close());
-  }
-
-  ReadReceipts receipts() {
-    return receipts;
   }
 
   ChatStorage storage() {

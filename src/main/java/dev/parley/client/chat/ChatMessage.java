@@ -23,7 +23,6 @@ import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -39,24 +38,13 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   /** The end of the year 9999. */
   private static final long LAST_MS = 253_402_300_799_999L;
 
-  /** Messages that wait to be sent come after all others. */
-  static final long FIRST_PENDING = Long.MAX_VALUE - Integer.MAX_VALUE;
-
   /**
    * What a device knows beside the message and its changes.
    *
    * @param missing the id of the text that is missing before it, or null
-   * @param remark see {@link ChatMessage#remark}; null for the usual one
    */
   record Notes(
-      @Nullable Quote quote,
-      @Nullable Hash missing,
-      boolean isLate,
-      boolean isUndelivered,
-      @Nullable String remark) {
-
-    static final Notes NONE = new Notes(null, null, false, false, null);
-  }
+      @Nullable Quote quote, @Nullable Hash missing, boolean isLate, boolean isUndelivered) {}
 
   private final Recipient chat;
   private final Posted posted;
@@ -65,12 +53,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   private final MessageView view;
   private final Notes notes;
 
-  /** Null while it waits to be sent. */
-  private final @Nullable ReadMessage read;
+  private final ReadMessage read;
 
   ChatMessage(
       Recipient chat,
-      @Nullable ReadMessage read,
+      ReadMessage read,
       Posted posted,
       List<Posted> changes,
       ChatFacts facts,
@@ -85,38 +72,8 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     this.notes = notes;
   }
 
-  /** A message without changes that is in no store. */
-  static ChatMessage of(Recipient chat, Posted posted, ChatFacts facts, long nowMs) {
-    return new ChatMessage(
-        chat,
-        null,
-        posted,
-        List.of(),
-        facts,
-        MessageView.of(posted, List.of(), facts, nowMs),
-        Notes.NONE);
-  }
-
-  /** Applies the rules again at another time, and with further changes. */
-  ChatMessage with(List<Posted> more, long nowMs) {
-    List<Posted> all = Stream.concat(changes.stream(), more.stream()).toList();
-    return new ChatMessage(
-        chat, read, posted, all, facts, MessageView.of(posted, all, facts, nowMs), notes);
-  }
-
-  ChatMessage withQuote(@Nullable Quote quote) {
-    return with(new Notes(quote, notes.missing, notes.isLate, notes.isUndelivered, notes.remark));
-  }
-
-  ChatMessage withRemark(@Nullable String remark) {
-    return with(new Notes(notes.quote, notes.missing, notes.isLate, notes.isUndelivered, remark));
-  }
-
   ChatMessage withoutGap() {
-    return with(new Notes(notes.quote, null, notes.isLate, notes.isUndelivered, notes.remark));
-  }
-
-  private ChatMessage with(Notes other) {
+    Notes other = new Notes(notes.quote, null, notes.isLate, notes.isUndelivered);
     return new ChatMessage(chat, read, posted, changes, facts, view, other);
   }
 
@@ -274,39 +231,26 @@ public final class ChatMessage implements Comparable<ChatMessage> {
 
   @Internal
   public Protection protection() {
-    if (read != null) {
-      return read.protection();
-    }
-    return posted.isEncrypted()
-        ? new Protection.Encrypted(posted.isShared())
-        : new Protection.None();
+    return read.protection();
   }
 
   /** Whether people see it. Otherwise it is a control message between clients. */
   public boolean isShown() {
     // A group's timer is in its ops.
     boolean isMisplaced = content() instanceof Content.Timer && chat instanceof Recipient.Group;
-    return (read == null || !read.isSilent()) && !isMisplaced;
-  }
-
-  /** Whether it waits in the outbox of a {@link ChatModel}. */
-  @Internal
-  public boolean isPending() {
-    return hlc() >= FIRST_PENDING;
+    return !read.isSilent() && !isMisplaced;
   }
 
   /** Whether it is a text whose key is missing. Show such texts in a row as one line. */
   @Internal
   public boolean isUndecrypted() {
-    return read != null && read.lacksKey() && deletedBy() == null;
+    return read.lacksKey() && deletedBy() == null;
   }
 
-  /** A warning about its encryption or its delivery, or why it is not sent yet. It may be empty. */
+  /** A warning about its encryption or its delivery. It may be empty. */
   @Internal
   public String remark() {
-    if (notes.remark != null) {
-      return notes.remark;
-    } else if (notes.isUndelivered) {
+    if (notes.isUndelivered) {
       return "not delivered";
     } else if (protection() instanceof Protection.Unreadable unreadable) {
       return deletedBy() == null ? unreadable.reason().toString() : "";
@@ -327,17 +271,16 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return content() instanceof Content.Text && deletedBy() == null;
   }
 
-  /** What the user can do with it; nothing while it is pending. */
+  /** What the user can do with it. */
   @Internal
   public Actions actions() {
-    return isPending() ? new Actions(false, false, false, false) : Actions.of(posted, view, facts);
+    return Actions.of(posted, view, facts);
   }
 
   /** The message as it was written, without its edits. It has no content if it is deleted. */
   @Internal
   public ReadMessage read() {
-    ReadMessage sent = Objects.requireNonNull(read, "the message waits to be sent");
-    return view.state() == MessageView.State.SHOWN ? sent : sent.withoutContent();
+    return view.state() == MessageView.State.SHOWN ? read : read.withoutContent();
   }
 
   @Internal
@@ -362,10 +305,6 @@ public final class ChatMessage implements Comparable<ChatMessage> {
               .formatted(poll.several() ? "some" : "one", poll.options().size()));
     }
     return vote;
-  }
-
-  boolean hasDisappeared() {
-    return view.state() == MessageView.State.DISAPPEARED;
   }
 
   /** The signed time of the user's latest change of this message; 0 if there is none. */

@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -52,8 +51,7 @@ final class ChatReader {
   final ContinuedDialogs dialogs;
 
   private final Address self;
-  private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
-  private volatile Blocking lastRead;
+  private Blocking lastRead;
 
   ChatReader(EncryptedClient client, ChatStorage storage) {
     this.client = client;
@@ -77,14 +75,13 @@ final class ChatReader {
     return new StoreView(storage, blocking, client::knownGroupState, nowMs());
   }
 
-  /** Reads the shared settings. If they have changed, it applies them and tells the watchers. */
+  /** Reads the shared settings. If they have changed, it applies them. */
   synchronized Blocking blocking() {
     SharedSettings settings = storage.shared().read();
     Set<Address> users = withNewKeys(settings.blocked());
     if (lastRead == null || lastRead.settings() != settings || !lastRead.users().equals(users)) {
       eraseDeleted(settings, lastRead == null ? SharedSettings.NONE : lastRead.settings());
       lastRead = new Blocking(self, users, settings);
-      watchers.forEach(Runnable::run);
     }
     return lastRead;
   }
@@ -106,20 +103,6 @@ final class ChatReader {
     } catch (StorageException e) {
       // The messages are hidden, and the next start tries again.
     }
-  }
-
-  /** The result of the latest call of {@link #blocking}. It does not block. */
-  Blocking lastBlocking() {
-    return lastRead;
-  }
-
-  /** The watcher runs on any thread, when a read finds that the shared settings have changed. */
-  void watchSettings(Runnable watcher) {
-    watchers.add(watcher);
-  }
-
-  void unwatchSettings(Runnable watcher) {
-    watchers.remove(watcher);
   }
 
   /**
@@ -165,14 +148,6 @@ final class ChatReader {
       throw (RuntimeException) answer.failure();
     }
     return answer;
-  }
-
-  /** The stored messages of a chat, and of the dialogs with the earlier keys of its peer. */
-  List<ChatMessage> stored(Recipient chat, History.Range range, int limit) {
-    StoreView view = view();
-    return dialogs.partsOf(chat).stream()
-        .flatMap(part -> view.rows(part, range, limit).all().stream())
-        .toList();
   }
 
   static void requireLimit(int limit) {

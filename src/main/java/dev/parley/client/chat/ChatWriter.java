@@ -29,6 +29,7 @@ import dev.parley.client.store.StoredChat;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
@@ -94,16 +95,17 @@ final class ChatWriter {
   }
 
   /**
-   * Sends a text that an earlier program may have begun to send.
+   * Sends a text, unless an earlier attempt has arrived.
    *
-   * @param written the text as it was written, or as the earlier attempts have signed it
-   * @return null if the first attempt has arrived
+   * @param text as it was written, or as the earlier attempts have signed it
+   * @param how its files, its write concern, and whether to encrypt it
    */
-  Sent resume(Recipient to, Content.Text written, Outgoing message, Attempts attempts) {
+  void resume(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     if (attempts.first == null) {
-      return sendWithFiles(to, message.content().withTimer(written.timer()), message, attempts);
+      sendWithFiles(to, text, how, attempts);
+    } else if (!hasArrived(to, attempts.first)) {
+      send(to, text, how, attempts);
     }
-    return hasArrived(to, attempts.first) ? null : send(to, written, message, attempts);
   }
 
   /**
@@ -183,7 +185,10 @@ final class ChatWriter {
     Repeats.Attempt earlier = attempts.first;
     Duration known = knownTimer(to, text, how);
     Function<Duration, Draft> compose =
-        ofGroup -> draft(to, text.withTimer(known == null ? ofGroup : known), earlier);
+        ofGroup -> {
+          requireMayWrite(to);
+          return draft(to, text.withTimer(known == null ? ofGroup : known), earlier);
+        };
     Consumer<Message> note =
         record -> attempts.signed(text, earlier == null ? Repeats.Attempt.of(record) : earlier);
     return post(
@@ -194,6 +199,21 @@ final class ChatWriter {
                     to, compose, new Delivery(how.concern(), 0, false, note.andThen(onSigned)))
                 : client.sendUnencrypted(
                     to, compose.apply(known), how.concern(), note.andThen(onSigned)));
+  }
+
+  /** Nodes accept any message from a channel's readers, but no client would show their texts. */
+  private void requireMayWrite(Recipient to) {
+    if (to instanceof Recipient.Group group
+        && isReadOnly(client.knownGroupState(group.chat()))
+        && isReadOnly(await(client.readGroup(group.chat())))) {
+      throw new Malformed("only admins can write in this channel");
+    }
+  }
+
+  private boolean isReadOnly(GroupState state) {
+    return state != null
+        && state.membership(self).isMember()
+        && !state.group().mayWrite(state.membership(self).role());
   }
 
   /** Null if it is to be the timer of the group's ops that the text is encrypted for. */

@@ -23,7 +23,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,26 +56,6 @@ final class Conversations {
     RuntimeException failure = ChatReader.tryToFetch(() -> fetch(listing, only, after == null));
     List<Placed> all = sorted(only).stream().filter(one -> one.place.isBefore(before)).toList();
     return page(listing, all, limit, failure);
-  }
-
-  /** Both come from one reading of the store, so a chat that changes its list is in one of them. */
-  List<Conversation> acceptedAndRequests(int maxRequests) {
-    Listing listing = reader.sync.listing();
-    RuntimeException failure =
-        ChatReader.tryToFetch(
-            () -> {
-              reader.prepare();
-              listing.fetchBoth(MAX_CHATS, LATEST_REQUESTS);
-            });
-    StoreView view = reader.view();
-    Map<Boolean, List<Placed>> byAccepted =
-        sorted(InboxFilter.ALL).stream()
-            .collect(Collectors.partitioningBy(one -> view.isAccepted(one.chat)));
-    return Stream.of(
-            page(listing, byAccepted.get(true), MAX_CHATS, failure),
-            page(listing, byAccepted.get(false), maxRequests, failure))
-        .flatMap(answer -> answer.page().conversations().stream())
-        .toList();
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.GroupInfo;
 import dev.parley.protocol.Address;
@@ -10,13 +9,9 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
  * @param hasHistory whether new members see earlier messages
  * @param description not escaped; empty if there is none
  * @param pins the ids of the pinned messages, the newest pin first; see {@link ChatClient#pinned}
- * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
 @NullMarked
@@ -40,31 +34,20 @@ public record GroupDetails(
     Duration timer,
     boolean hasHistory,
     String description,
-    List<Hash> pins,
-    @Internal List<GroupUpdate> updates) {
-
-  private static final int MAX_UPDATES = 200;
+    List<Hash> pins) {
 
   public GroupDetails {
     members = Map.copyOf(members);
     pins = List.copyOf(pins);
-    updates = List.copyOf(updates);
   }
 
-  static GroupDetails of(GroupState state, List<MemberOp> ops, Blocking blocking, Pins pins) {
+  static GroupDetails of(GroupState state, List<MemberOp> ops, Address self, Pins pins) {
     Map<Address, Role> members = new HashMap<>();
     state
         .users()
         .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
-    List<GroupUpdate> latest =
-        ops.stream()
-            .filter(op -> !blocking.hides(op))
-            .sorted(Comparator.comparingLong(MemberOp::hlc).reversed())
-            .flatMap(op -> GroupUpdate.of(op, state, ops).stream())
-            .limit(MAX_UPDATES)
-            .collect(Collectors.toCollection(ArrayList::new));
-    Collections.reverse(latest);
-    long joined = state.membership(blocking.self()).since();
+
+    long joined = state.membership(self).since();
     GroupInfo info = GroupInfo.of(state, ops);
     return new GroupDetails(
         state.group().kind(),
@@ -74,7 +57,6 @@ public record GroupDetails(
         state.timer(ops),
         state.hasHistory(ops),
         info.description(),
-        info.pins().stream().map(pins::idOf).toList(),
-        latest);
+        info.pins().stream().map(pins::idOf).toList());
   }
 }

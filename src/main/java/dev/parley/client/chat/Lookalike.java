@@ -40,9 +40,6 @@ final class Lookalike {
           "yуγүʏ",
           "zᴢ");
 
-  /** The beginning or the end of a shortened address, after {@link #of} has made 0 o and 1 i. */
-  private static final Pattern ADDRESS = Pattern.compile("^ox[a-foi2-9]{6}|\\.\\.[a-foi2-9]{4}");
-
   /** The mark of a bot. At the end of a name, {@link #of} has dropped its closing bracket. */
   private static final Pattern BOT = Pattern.compile("\\p{Ps}bot(\\p{Pe}|$)");
 
@@ -77,16 +74,7 @@ final class Lookalike {
         .replace("vv", "w");
   }
 
-  /** Whether a name, or its part before a colon, reads like these English words. */
-  static boolean imitates(String name, String words) {
-    return of(name).replaceAll(":.*|[^a-z0-9]", "").equals(of(words));
-  }
-
   static boolean imitatesBotMark(String name) {
     return BOT.matcher(of(name)).find();
-  }
-
-  static boolean imitatesAddress(String name) {
-    return ADDRESS.matcher(of(name)).find();
   }
 }

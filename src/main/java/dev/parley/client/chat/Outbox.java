@@ -1,313 +1,269 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.ApiException;
+import dev.parley.base.Backoff;
+import dev.parley.base.Internal;
+import dev.parley.base.Stable;
 import dev.parley.client.ClosedException;
-import dev.parley.client.Procedures;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.Retries;
-import dev.parley.client.Sent;
-import dev.parley.client.UnconfirmedException;
-import dev.parley.client.UnreachableException;
 import dev.parley.client.content.Content;
-import dev.parley.client.e2ee.NoEncryptionException;
-import dev.parley.client.e2ee.Protection;
-import dev.parley.client.files.FileProgress;
+import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.store.StorageException;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Hash;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
-import java.util.ArrayList;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the texts and changes of a {@link ChatModel}, and keeps them while there is no connection,
- * also for the next program. Use it on the model's thread.
+ * A persistent queue of outgoing messages. It retries with backoff until a node has committed each
+ * entry, also after a restart of the program, and readers see each message once. The entries of a
+ * chat are sent in order, and a chat that has to wait does not delay the others.
+ *
+ * <p>Thread-safe. Several programs may share one storage. Sending stops when the client is closed.
+ *
+ * <pre>{@code
+ * Outbox outbox = new Outbox(chat, (entry, cause) -> System.err.println("Not sent: " + cause));
+ * outbox.start().compose(started -> outbox.add(group, Outgoing.of("The backup is done")));
+ * }</pre>
  */
-final class Outbox {
+@Stable
+@NullMarked
+public final class Outbox {
 
-  private static final int MAX_WAITING = 100;
+  /** Limits the threads, and the files that are in memory at the same time. */
+  private static final int MAX_CONCURRENT_SENDS = 2;
 
-  /** The limit of queued messages with files, which may have temporary copies. */
-  private static final int MAX_FILES = 10;
-
-  private final ChatModel model;
-  private final ChatClient client;
-  private final Procedures procedures;
-  private final OutboxStore store;
-  private final List<OutboxLetter> letters = new ArrayList<>();
-
-  /** The end of the last work on the store. Letters are stored in their order. */
-  private Future<?> stored = Future.succeededFuture();
-
-  /** Whether the letters of earlier programs are here. They go first. */
-  private boolean isLoaded = true;
+  private static final Backoff BACKOFF = new Backoff(250, 15_000);
 
   /**
-   * @param sent null if an earlier attempt or another program has sent it
-   * @param message null if the store does not show it
-   */
-  private record Outcome(Sent sent, ChatMessage message) {}
-
-  Outbox(ChatModel model) {
-    this.model = model;
-    this.client = model.client;
-    this.procedures = client.encrypted().plain().procedures();
-    this.store = new OutboxStore(client.storage());
-  }
-
-  /** Takes over what earlier programs have not sent. */
-  void load() {
-    isLoaded = false;
-    Future<List<OutboxLetter>> earlier =
-        inOrder(
-            () -> store.load((letter, cause) -> model.execute(() -> tellRefused(letter, cause))));
-    model.use(
-        earlier,
-        this::loaded,
-        failure -> {
-          model.listener.failed(failure);
-          loaded(List.of());
-        });
-  }
-
-  private void loaded(List<OutboxLetter> earlier) {
-    isLoaded = true;
-    Set<Hash> known = letters.stream().map(letter -> letter.id).collect(Collectors.toSet());
-    letters.addAll(0, earlier.stream().filter(letter -> !known.contains(letter.id)).toList());
-    earlier.forEach(letter -> show(letter.chat));
-    sendNext();
-  }
-
-  private <T> Future<T> inOrder(Callable<T> work) {
-    Future<T> done = stored.transform(before -> procedures.spawn(work));
-    stored = done;
-    return done;
-  }
-
-  /** Completes when the store has all letters that were added so far. */
-  Future<?> stored() {
-    return stored;
-  }
-
-  int size() {
-    return letters.size();
-  }
-
-  /**
-   * Sends a text or a change; returns false if too many are waiting already.
+   * A queued text or change.
    *
-   * @param text null for a change
+   * @param id identifies the entry on this device; the message gets its own id when it is signed
    */
-  boolean add(Chat chat, Outgoing text, Content content) {
+  public record Entry(Hash id, Recipient chat, Content content) {}
+
+  /**
+   * Receives the outcome of each entry, on a worker thread. An entry is removed only after the
+   * listener has returned, so an outcome may be reported again after a crash.
+   */
+  public interface Listener {
+
+    /** The entry failed permanently, for example because the user was removed from its group. */
+    void rejected(Entry entry, Throwable cause);
+
+    /** A node has committed a text under this message id, or a change, for which the id is null. */
+    default void sent(Entry entry, @Nullable Hash messageId) {}
+
+    /** An attempt failed and will be retried, or the entry was added behind one that failed. */
+    default void delayed(Entry entry, Throwable cause) {}
+
+    /** Returns the content to sign, so that it can refer to messages that were sent meanwhile. */
+    @Internal
+    default Content resolve(Content queued) {
+      return queued;
+    }
+  }
+
+  /** The outbox holds 2 000 entries and 100 MB, of which one chat may use half. */
+  public static final class FullException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    FullException(long entries) {
+      super("the queue is full: " + entries + " messages wait to be sent");
+    }
+  }
+
+  /** The consecutive failures of a chat, and the cause of the last one. */
+  private record Delay(int failures, Throwable cause) {}
+
+  private final ParleyClient client;
+  private final Listener listener;
+  private final OutboxStore store;
+  private final OutboxSender sender;
+
+  private final Set<Recipient> ready = new LinkedHashSet<>();
+  private final Set<Recipient> sending = new HashSet<>();
+  private final Map<Recipient, Delay> delays = new ConcurrentHashMap<>();
+  private Promise<Void> idle = Promise.promise();
+
+  /**
+   * Creates the outbox in the client's storage.
+   *
+   * @throws IllegalArgumentException if the client is built on {@link ParleyClient#blocking}
+   */
+  public Outbox(ChatClient chat, Listener listener) {
+    this(chat, listener, chat.storage().document("outbox"));
+  }
+
+  /** Creates an outbox whose entries are separate from those of the user's other programs. */
+  @Internal
+  public Outbox(ChatClient chat, Listener listener, DeviceStore document) {
+    this.client = chat.encrypted().plain();
+    if (client.isBlocking()) {
+      throw new IllegalArgumentException("an outbox needs a client that runs on Vert.x");
+    }
+    this.listener = listener;
+    this.store = new OutboxStore(chat.storage(), document);
+    this.sender = new OutboxSender(chat, store, listener);
+  }
+
+  /** Starts to send the entries that earlier programs have left. Call it before {@code add}. */
+  public Future<Void> start() {
+    return client
+        .procedures()
+        .run(
+            () -> {
+              store.migrate();
+              store.chats().forEach(this::schedule);
+            });
+  }
+
+  /**
+   * Queues a message. A file that was given as a path must stay there until it is sent; other files
+   * are copied into the storage. To keep the order of messages, wait for each call before the next.
+   *
+   * @return completes when the entry is stored; fails with {@link FullException} if it does not fit
+   */
+  public Future<Entry> add(Recipient chat, Outgoing message) {
+    return client
+        .procedures()
+        .call(
+            () ->
+                enqueue(
+                    chat,
+                    message.content(),
+                    message.files(),
+                    message.isEncrypted(),
+                    Outbox::randomId));
+  }
+
+  /** Queues any other content, such as a reaction, an edit, a delete or a timer. */
+  public Future<Entry> add(Recipient chat, Content content) {
+    return client
+        .procedures()
+        .call(() -> enqueue(chat, content, List.of(), true, Outbox::randomId));
+  }
+
+  /**
+   * Queues an entry, and blocks until it is stored.
+   *
+   * @param newId is called in the transaction that stores the entry
+   */
+  @Internal
+  public Entry enqueue(
+      Recipient chat,
+      Content content,
+      List<FileUpload> files,
+      boolean isEncrypted,
+      Supplier<Hash> newId) {
+    Entry entry = store.add(chat, sender.withKnownTimer(chat, content), files, isEncrypted, newId);
+    Delay delay = delays.get(chat);
+    if (delay == null) {
+      schedule(chat);
+    } else {
+      listener.delayed(entry, delay.cause);
+    }
+    return entry;
+  }
+
+  /**
+   * Stores a job from the gateway's queue of 1.0.0-rc.1, before {@link #start}. It blocks.
+   *
+   * @param journal the job's signed attempt; empty if it has none
+   */
+  @Internal
+  public void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
+    store.importEntry(entry, files, journal);
+  }
+
+  private static Hash randomId() {
     byte[] id = new byte[Hash.LENGTH];
     SharedRandom.INSTANCE.nextBytes(id);
-    OutboxLetter letter =
-        new OutboxLetter(
-            store, Hash.of(id), chat.recipient, client.reader().nowMs(), text, content);
-    long withFiles = letters.stream().filter(other -> !other.uploads().isEmpty()).count();
-    if (size() >= MAX_WAITING || !letter.uploads().isEmpty() && withFiles >= MAX_FILES) {
-      return false;
-    }
-    letter.saved = inOrder(() -> ChatReader.tryToFetch(() -> store.add(letter)));
-    letters.add(letter);
-    chat.accepted |= text != null;
-    show(chat.recipient);
-    retry();
-    return true;
+    return Hash.of(id);
   }
 
-  private void show(Recipient chat) {
-    model
-        .chats
-        .with(chat)
-        .setPending(letters.stream().filter(letter -> letter.chat.equals(chat)).toList());
+  /** Lists the entries that are not sent yet, in order within each chat. */
+  public Future<List<Entry>> entries() {
+    return client
+        .procedures()
+        .call(() -> store.chats().stream().flatMap(chat -> store.entries(chat).stream()).toList());
   }
 
-  /** Tries again to send what waits for a connection, or for the key of a peer. */
-  void retry() {
-    letters.forEach(letter -> letter.isWaiting = false);
-    sendNext();
+  /**
+   * Removes and returns the entries of a chat, and stops their upload. An entry that a node may
+   * have received already stays.
+   */
+  public Future<List<Entry>> cancel(Recipient chat) {
+    return client.procedures().call(() -> sender.cancel(chat));
   }
 
-  private void sendNext() {
-    Set<OutboxLetter.Lane> lanes = new HashSet<>();
-    for (OutboxLetter letter : List.copyOf(letters)) {
-      if (isLoaded
-          && lanes.add(letter.lane())
-          && letters.contains(letter)
-          && !letter.isSending
-          && !letter.isWaiting) {
-        send(letter);
+  /** Completes when each entry has been sent, was rejected, or is waiting for a retry. */
+  public synchronized Future<Void> flush() {
+    return isIdle() ? Future.succeededFuture() : idle.future();
+  }
+
+  private boolean isIdle() {
+    return delays.keySet().containsAll(sending) && delays.keySet().containsAll(ready);
+  }
+
+  private synchronized void schedule(Recipient chat) {
+    ready.add(chat);
+    dispatch();
+  }
+
+  private void dispatch() {
+    for (Recipient chat : List.copyOf(ready)) {
+      if (sending.size() < MAX_CONCURRENT_SENDS && !sending.contains(chat) && ready.remove(chat)) {
+        sending.add(chat);
+        client
+            .procedures()
+            .spawn(() -> sender.sendFirst(chat))
+            .onComplete(result -> finished(chat, result));
       }
     }
   }
 
-  private void send(OutboxLetter letter) {
-    letter.isSending = true;
-    if (model.connection == ChatModel.Connection.LIVE && !letter.waitsForKey) {
-      remarkLane(letter, "");
-    }
-    letter.uploads().forEach(file -> showProgress(letter, file));
-    model.use(
-        letter.saved.transform(saved -> procedures.spawn(() -> deliver(letter))),
-        outcome -> sent(letter, outcome),
-        failure -> failed(letter, failure));
-  }
-
-  /** It runs as a procedure. */
-  private Outcome deliver(OutboxLetter letter) {
-    while (true) {
-      try {
-        Sent sent =
-            letter.text == null
-                ? client.writer().change(letter.chat, letter.content, letter)
-                : client
-                    .writer()
-                    .resume(letter.chat, (Content.Text) letter.content, letter.text, letter);
-        ChatReader.tryToFetch(() -> store.remove(letter));
-        Hash id = letter.first == null ? null : letter.first.id(model.self);
-        return new Outcome(
-            sent,
-            letter.text == null ? null : client.reader().view().find(letter.chat, id).orElse(null));
-      } catch (OutboxStore.Taken taken) {
-        if (taken.isSent) {
-          return new Outcome(null, null);
-        }
-      } catch (ApiException refusal) {
-        letter.isJoinLost = client.reader().sync.isLostJoin(letter.chat, refusal);
-        throw refusal;
+  private synchronized void finished(Recipient chat, AsyncResult<Boolean> hadEntry) {
+    sending.remove(chat);
+    if (hadEntry.succeeded()) {
+      // An entry that was added during a delay has not been scheduled.
+      boolean wasDelayed = delays.remove(chat) != null;
+      if (wasDelayed || hadEntry.result()) {
+        ready.add(chat);
       }
-    }
-  }
-
-  private void sent(OutboxLetter letter, Outcome outcome) {
-    Chat chat = model.chats.with(letter.chat);
-    letters.remove(letter);
-    if (outcome.message != null) {
-      chat.arrived(outcome.message.withoutGap());
-      chat.encrypted = !(outcome.message.protection() instanceof Protection.None);
-    } else if (letter.content instanceof Content.Timer timer) {
-      chat.timer = timer.duration();
-    } else if (letter.text == null) {
-      chat.keepChange(letter);
-    }
-    show(letter.chat);
-    model.loader.reload(chat);
-    if (outcome.sent != null && !outcome.sent.excluded().isEmpty() && letter.text != null) {
-      model.listener.excluded(outcome.sent.excluded());
-    }
-    sendNext();
-  }
-
-  private void failed(OutboxLetter letter, Throwable failure) {
-    letter.isSending = false;
-    if (!letters.contains(letter)) {
-      // It was cancelled meanwhile.
-      return;
-    }
-    letter.waitsForKey = failure instanceof NoEncryptionException;
-    if (letter.waitsForKey) {
-      wait(letter, "waits until they have a key");
-      model.listener.waitsForKey(model.chats.with(letter.chat));
-    } else if (failure instanceof UnconfirmedException
-        || failure instanceof UnreachableException
-        || failure instanceof ClosedException) {
-      wait(letter, "waits for a connection");
-    } else if (failure instanceof StorageException) {
-      wait(letter, "waits until the storage works again");
-      model.listener.failed(failure);
-    } else if (failure instanceof ApiException && letter.isJoinLost) {
-      wait(letter, "waits until the node knows that you are a member");
-    } else if (ApiException.hasCode(failure, "stale_timestamp")) {
-      wait(letter, "waits until this machine's clock is right");
-    } else if (Retries.isTemporary(failure) || ApiException.hasCode(failure, "moved_on")) {
-      wait(letter, "the node is busy");
+    } else if (hadEntry.cause() instanceof ClosedException) {
+      ready.clear();
     } else {
-      drop(letter);
-      tellRefused(letter, failure);
-      sendNext();
+      retryLater(chat, hadEntry.cause());
+    }
+    dispatch();
+    if (isIdle()) {
+      Promise<Void> reached = idle;
+      idle = Promise.promise();
+      reached.complete();
     }
   }
 
-  private void wait(OutboxLetter letter, String remark) {
-    letter.isWaiting = true;
-    remarkLane(letter, remark);
-  }
-
-  private void remarkLane(OutboxLetter first, String remark) {
-    letters.stream()
-        .filter(letter -> letter.lane().equals(first.lane()))
-        .forEach(letter -> letter.remark = remark);
-    show(first.chat);
-  }
-
-  private void drop(OutboxLetter letter) {
-    letters.remove(letter);
-    show(letter.chat);
-    model.use(inOrder(() -> ChatReader.tryToFetch(() -> store.remove(letter))), removed -> {});
-  }
-
-  private void tellRefused(OutboxLetter letter, Throwable failure) {
-    Chat chat = model.chats.with(letter.chat);
-    // The reason may be that the user is no longer in the group.
-    model.rows.update(chat);
-    if (letter.text == null) {
-      model.listener.refusedChange(chat, letter.content, failure);
-    } else {
-      model.listener.refused(chat, letter.text, failure);
-    }
-  }
-
-  /** Draws again only when the words change. */
-  private void showProgress(OutboxLetter letter, FileUpload file) {
-    List<FileUpload> all = letter.uploads();
-    String which = all.size() == 1 ? "" : " " + (all.indexOf(file) + 1) + " of " + all.size();
-    AtomicReference<String> shown = new AtomicReference<>("");
-    file.onProgress(
-        progress -> {
-          String verb = progress.stage() == FileProgress.Stage.SENDING ? "sending" : "encrypting";
-          String remark = verb + which + ": " + progress.percent() + " %";
-          if (!remark.equals(shown.getAndSet(remark))) {
-            model.execute(() -> showProgress(letter, remark));
-          }
-        });
-  }
-
-  private void showProgress(OutboxLetter letter, String remark) {
-    if (letter.isSending && letters.contains(letter)) {
-      letter.remark = remark;
-      show(letter.chat);
-    }
-  }
-
-  /** See {@link ChatModel#cancel}. */
-  boolean cancel(Chat chat) {
-    List<OutboxLetter> own =
-        letters.stream().filter(letter -> letter.chat.equals(chat.recipient)).toList();
-    Set<OutboxLetter.Lane> keyless =
-        own.stream()
-            .filter(letter -> letter.waitsForKey)
-            .map(OutboxLetter::lane)
-            .collect(Collectors.toSet());
-    List<OutboxLetter> cancelled =
-        own.stream()
-            .filter(letter -> !letter.uploads().isEmpty() || keyless.contains(letter.lane()))
-            .toList();
-    for (OutboxLetter letter : cancelled) {
-      letter.uploads().forEach(client.files()::cancel);
-      // An upload that is on its way leaves the queue when it fails. A text that may be stored
-      // stays.
-      if (letter.first == null && !(letter.isSending && !letter.uploads().isEmpty())) {
-        drop(letter);
-      }
-    }
-    sendNext();
-    return !cancelled.isEmpty();
+  private void retryLater(Recipient chat, Throwable cause) {
+    Delay earlier = delays.get(chat);
+    int failures = earlier == null ? 0 : earlier.failures;
+    delays.put(chat, new Delay(failures + 1, cause));
+    ready.remove(chat);
+    client
+        .requests()
+        .pause(BACKOFF.jittered(failures, SharedRandom.INSTANCE))
+        .onComplete(paused -> schedule(chat));
   }
 }

@@ -3,203 +3,350 @@ package dev.parley.client.chat;
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
-import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.Outbox.Entry;
+import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.files.FileException;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.store.ChatStorage;
-import dev.parley.client.store.StorageException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Keeps the letters of the outbox, so that the next program sends what this one could not. Several
- * programs may send from it at the same time. The methods block.
+ * Stores the entries of an {@link Outbox}, as one FIFO queue for each chat. The documents are:
+ *
+ * <ul>
+ *   <li>{@code queues}: the range of sequence numbers and the size of each chat's queue
+ *   <li>{@code CHAT/SEQUENCE}: an entry, and its first attempt once it is signed
+ *   <li>{@code CHAT/SEQUENCE/INDEX}: the content of a file that has no path
+ * </ul>
+ *
+ * <p>Each change is one transaction, so neither a crash nor another process sees a part of it. The
+ * methods block.
  */
 final class OutboxStore {
+
+  private static final int MAX_ENTRIES = 2_000;
+  private static final int MAX_BYTES = 100_000_000;
+
+  /** Replaces the path of a file whose content is in the storage. */
+  private static final String NO_PATH = "";
 
   /** Vert.x's default codec initializes all of Jackson, which is slow. */
   private static final JacksonCodec JSON = new JacksonCodec();
 
-  /** Another program has sent a letter, or has begun to. */
-  static final class Taken extends RuntimeException {
+  /** An entry as it is stored. */
+  record Item(Recipient chat, long sequence, JsonObject json) {
 
-    private static final long serialVersionUID = 1;
+    Entry entry() {
+      Draft draft =
+          new Draft(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json));
+      return new Entry(id(), chat, Content.of(draft));
+    }
 
-    final boolean isSent;
+    /** Returns null until the entry is signed. */
+    Repeats.Attempt attempt() {
+      return json.containsKey("digest")
+          ? new Repeats.Attempt(RecordJson.hash(json, "digest"), json.getLong("ts"))
+          : null;
+    }
 
-    Taken(boolean isSent) {
-      super("another program sends this message");
-      this.isSent = isSent;
+    boolean isEncrypted() {
+      return json.getBoolean("encrypted", true);
+    }
+
+    private Hash id() {
+      return RecordJson.hash(json, "id");
+    }
+
+    private JsonArray paths() {
+      return json.getJsonArray("paths", new JsonArray());
+    }
+
+    private long bytes() {
+      return json.getLong("bytes", 0L);
     }
   }
 
-  private final DeviceStore store;
+  /** The sequence numbers from {@code head} to before {@code tail}. */
+  private record Queue(long head, long tail, long bytes) {
 
-  OutboxStore(ChatStorage storage) {
-    this.store = storage.document("outbox");
-  }
+    static final Queue EMPTY = new Queue(0, 0, 0);
 
-  void add(OutboxLetter letter) {
-    JsonObject json = JsonObject.of("chat", letter.chat.toString(), "written", letter.writtenMs);
-    if (letter.text != null) {
-      json.put("concern", letter.text.concern().name()).put("encrypted", letter.text.isEncrypted());
-      json.put(
-          "paths",
-          new JsonArray(
-              letter.uploads().stream()
-                  .map(file -> file.path().map(Path::toString).orElse(""))
-                  .toList()));
+    long size() {
+      return tail - head;
     }
-    change(all -> all.put(letter.id.toHex(), put(json, letter.content)));
-    letter.isStored = true;
   }
 
-  static JsonObject put(JsonObject json, Content content, Repeats.Attempt first) {
-    return put(json, content).put("digest", first.digest().toHex()).put("ts", first.ts());
+  private final ChatStorage storage;
+  private final DeviceStore root;
+  private final DeviceStore index;
+
+  OutboxStore(ChatStorage storage, DeviceStore root) {
+    this.storage = storage;
+    this.root = root;
+    this.index = root.child("queues");
   }
 
-  private static JsonObject put(JsonObject json, Content content) {
+  /** Version 1.0.0-rc.1 kept all entries in the root document, by their ids. */
+  void migrate() {
+    storage.write(
+        () -> {
+          for (Map.Entry<String, Object> old : read(root)) {
+            JsonObject json = ((JsonObject) old.getValue()).put("id", old.getKey());
+            append(Recipient.parse(json.getString("chat")), json, List.of());
+          }
+          return root.update(old -> Bytes.EMPTY);
+        });
+  }
+
+  /** See {@link Outbox#importEntry}. */
+  void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
+    JsonObject json = toJson(entry.content(), files).put("id", entry.id().toHex()).mergeIn(journal);
+    storage.write(() -> append(entry.chat(), json, files));
+  }
+
+  Entry add(
+      Recipient chat,
+      Content content,
+      List<FileUpload> files,
+      boolean isEncrypted,
+      Supplier<Hash> newId) {
+    JsonObject json = toJson(content, files).put("encrypted", isEncrypted);
+    Entry entry =
+        storage.write(
+            () -> {
+              requireRoom(chat, json.getLong("bytes"));
+              return append(chat, json.put("id", newId.get().toHex()), files).entry();
+            });
+    files.forEach(FileUpload::close);
+    return entry;
+  }
+
+  /** One chat may fill half of the outbox, so that it cannot starve the others. */
+  private void requireRoom(Recipient chat, long bytes) {
+    Map<Recipient, Queue> all = queues();
+    Queue own = all.getOrDefault(chat, Queue.EMPTY);
+    long totalEntries = all.values().stream().mapToLong(Queue::size).sum();
+    long totalBytes = all.values().stream().mapToLong(Queue::bytes).sum();
+    if (bytes > MAX_BYTES / 2) {
+      throw new Malformed("the files are too large to copy into the outbox: give them as paths");
+    } else if (totalEntries >= MAX_ENTRIES || totalBytes + bytes > MAX_BYTES) {
+      throw new Outbox.FullException(totalEntries);
+    } else if (own.size() >= MAX_ENTRIES / 2 || own.bytes + bytes > MAX_BYTES / 2) {
+      throw new Outbox.FullException(own.size());
+    }
+  }
+
+  private Item append(Recipient chat, JsonObject json, List<FileUpload> files) {
+    Queue queue = queue(chat);
+    Item item = new Item(chat, queue.tail, json);
+    write(document(chat, item.sequence), json);
+    for (int i = 0; i < files.size(); i++) {
+      FileUpload file = files.get(i);
+      if (file.path().isEmpty()) {
+        fileDocument(item, i).update(none -> Bytes.of(file.readAll()));
+      }
+    }
+    setQueue(chat, new Queue(queue.head, queue.tail + 1, queue.bytes + item.bytes()));
+    return item;
+  }
+
+  private static JsonObject toJson(Content content, List<FileUpload> files) {
+    JsonObject json = contentJson(content);
+    long copiedBytes =
+        files.stream()
+            .filter(file -> file.path().isEmpty())
+            .mapToLong(file -> file.file().size())
+            .sum();
+    List<String> paths =
+        files.stream().map(file -> file.path().map(Path::toString).orElse(NO_PATH)).toList();
+    json.put("paths", new JsonArray(paths));
+    return json.put("bytes", encode(json).length() + copiedBytes);
+  }
+
+  private static JsonObject contentJson(Content content) {
     Draft draft = content.toDraft();
-    return json.put("msg_type", draft.type())
+    return new JsonObject()
+        .put("msg_type", draft.type())
         .put("text", draft.text())
         .put("control", RecordJson.base64(draft.control()));
   }
 
-  /**
-   * Notes that an attempt is about to be sent.
-   *
-   * @throws Taken if another program was first. The letter then has that program's attempt.
-   */
-  void claim(OutboxLetter letter, Content content, Repeats.Attempt first) {
+  Set<Recipient> chats() {
+    return queues().keySet();
+  }
+
+  /** Returns null if the chat has no entry. */
+  Item first(Recipient chat) {
+    return storage.write(() -> items(chat).findFirst().orElse(null));
+  }
+
+  boolean isFirst(Item item) {
+    Item first = first(item.chat);
+    return first != null && first.id().equals(item.id());
+  }
+
+  List<Entry> entries(Recipient chat) {
+    return storage.write(() -> items(chat).map(Item::entry).toList());
+  }
+
+  private Stream<Item> items(Recipient chat) {
+    Queue queue = queue(chat);
+    return LongStream.range(queue.head, queue.tail)
+        .mapToObj(sequence -> new Item(chat, sequence, read(document(chat, sequence))));
+  }
+
+  /** Opens the files of a text that is not signed yet. */
+  List<FileUpload> openFiles(Item item) {
+    List<Attachment> attachments = ((Content.Text) item.entry().content()).files();
+    List<FileUpload> files = new ArrayList<>();
+    for (int i = 0; i < item.paths().size(); i++) {
+      Attachment file = attachments.get(i);
+      files.add(
+          openFile(item, i, file.name())
+              .describedAs(file.width(), file.height(), file.milliseconds(), file.preview()));
+    }
+    return files;
+  }
+
+  private FileUpload openFile(Item item, int number, String name) {
+    String path = item.paths().getString(number);
     try {
-      change(
-          all -> {
-            JsonObject json = all.getJsonObject(letter.id.toHex());
-            if (json == null) {
-              throw new Taken(true);
-            } else if (letter.text != null && !Objects.equals(firstOf(json), letter.first)) {
-              letter.content = contentOf(json);
-              letter.first = firstOf(json);
-              throw new Taken(false);
-            }
-            put(json, content, first);
-          });
-    } catch (StorageException e) {
-      if (letter.first == null) {
-        // The next program would not know of this attempt, and send the text a second time.
-        throw e;
-      }
+      return path.equals(NO_PATH)
+          ? FileUpload.of(name, fileDocument(item, number).read().view())
+          : FileUpload.of(Path.of(path));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + path, e);
     }
-  }
-
-  void remove(OutboxLetter letter) {
-    change(all -> all.remove(letter.id.toHex()));
   }
 
   /**
-   * The letters that earlier programs have left, the oldest first.
+   * Records the attempt that is about to be sent.
    *
-   * @param lost gets each whose files can no longer be read
+   * @param content as it was signed, with the ids and keys of its files
+   * @return false if the entry is gone, or has another attempt than the expected one
    */
-  List<OutboxLetter> load(BiConsumer<OutboxLetter, IOException> lost) {
-    List<OutboxLetter> letters = new ArrayList<>();
-    for (Map.Entry<String, Object> stored : parse(store.read())) {
-      JsonObject json = (JsonObject) stored.getValue();
-      Hash id = Hash.parse(stored.getKey());
-      try {
-        letters.add(letterOf(id, json, firstOf(json) == null ? uploadsOf(json) : List.of()));
-      } catch (IOException e) {
-        OutboxLetter letter = letterOf(id, json, List.of());
-        remove(letter);
-        lost.accept(letter, e);
-      }
-    }
-    return letters;
-  }
-
-  private OutboxLetter letterOf(Hash id, JsonObject json, List<FileUpload> uploads) {
-    Content content = contentOf(json);
-    Outgoing text =
-        content instanceof Content.Text it
-            ? new Outgoing(
-                it.text(),
-                it.replyTo(),
-                uploads,
-                it.markup(),
-                it.forwarded(),
-                WriteConcern.valueOf(json.getString("concern")),
-                json.getBoolean("encrypted"),
-                it.poll())
-            : null;
-    OutboxLetter letter =
-        new OutboxLetter(
-            this,
-            id,
-            Recipient.parse(json.getString("chat")),
-            json.getLong("written"),
-            text,
-            content);
-    letter.first = firstOf(json);
-    letter.isStored = true;
-    return letter;
-  }
-
-  private static List<FileUpload> uploadsOf(JsonObject json) throws IOException {
-    List<FileUpload> uploads = new ArrayList<>();
-    for (Object path : json.getJsonArray("paths", new JsonArray())) {
-      if (path.toString().isEmpty()) {
-        throw new IOException("its file was not kept");
-      }
-      try {
-        uploads.add(FileUpload.of(Path.of(path.toString())));
-      } catch (Malformed | FileException e) {
-        throw new IOException(e.getMessage(), e);
-      }
-    }
-    return uploads;
-  }
-
-  static Content contentOf(JsonObject json) {
-    return Content.of(
-        new Draft(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json)));
-  }
-
-  static Repeats.Attempt firstOf(JsonObject json) {
-    return json.containsKey("digest")
-        ? new Repeats.Attempt(RecordJson.hash(json, "digest"), json.getLong("ts"))
-        : null;
-  }
-
-  private void change(Consumer<JsonObject> change) {
-    store.update(
-        stored -> {
-          JsonObject all = parse(stored);
-          change.accept(all);
-          return all.isEmpty()
-              ? Bytes.EMPTY
-              : Bytes.of(JSON.toString(all).getBytes(StandardCharsets.UTF_8));
+  boolean compareAndSetAttempt(
+      Item item, Repeats.Attempt expected, Repeats.Attempt attempt, Content content) {
+    JsonObject json =
+        item.json
+            .copy()
+            .mergeIn(contentJson(content))
+            .put("digest", attempt.digest().toHex())
+            .put("ts", attempt.ts());
+    return storage.write(
+        () -> {
+          if (!isFirst(item) || !Objects.equals(first(item.chat).attempt(), expected)) {
+            return false;
+          }
+          write(document(item.chat, item.sequence), json);
+          return true;
         });
   }
 
-  static JsonObject parse(Bytes stored) {
+  /** Removes the first entry of a chat. Idempotent. */
+  void remove(Item item) {
+    storage.write(
+        () -> {
+          if (isFirst(item)) {
+            Queue queue = queue(item.chat);
+            delete(item);
+            setQueue(item.chat, new Queue(queue.head + 1, queue.tail, queue.bytes - item.bytes()));
+          }
+          return null;
+        });
+  }
+
+  /** Removes and returns the entries at the end of a chat's queue that were never signed. */
+  List<Entry> removeUnsigned(Recipient chat) {
+    return storage.write(
+        () -> {
+          Queue queue = queue(chat);
+          long tail =
+              items(chat)
+                  .filter(item -> item.attempt() != null)
+                  .mapToLong(item -> item.sequence + 1)
+                  .max()
+                  .orElse(queue.head);
+          List<Item> removed = items(chat).filter(item -> item.sequence >= tail).toList();
+          removed.forEach(this::delete);
+          long freed = removed.stream().mapToLong(Item::bytes).sum();
+          setQueue(chat, new Queue(queue.head, tail, queue.bytes - freed));
+          return removed.stream().map(Item::entry).toList();
+        });
+  }
+
+  private void delete(Item item) {
+    document(item.chat, item.sequence).update(old -> Bytes.EMPTY);
+    for (int i = 0; i < item.paths().size(); i++) {
+      fileDocument(item, i).update(old -> Bytes.EMPTY);
+    }
+  }
+
+  private Map<Recipient, Queue> queues() {
+    Map<Recipient, Queue> all = new LinkedHashMap<>();
+    for (Map.Entry<String, Object> field : read(index)) {
+      JsonArray queue = (JsonArray) field.getValue();
+      all.put(
+          Recipient.parse(field.getKey()),
+          new Queue(queue.getLong(0), queue.getLong(1), queue.getLong(2)));
+    }
+    return all;
+  }
+
+  private Queue queue(Recipient chat) {
+    return queues().getOrDefault(chat, Queue.EMPTY);
+  }
+
+  private void setQueue(Recipient chat, Queue queue) {
+    JsonObject all = read(index);
+    if (queue.size() == 0) {
+      all.remove(chat.toString());
+    } else {
+      all.put(chat.toString(), JsonArray.of(queue.head, queue.tail, queue.bytes));
+    }
+    write(index, all);
+  }
+
+  private DeviceStore document(Recipient chat, long sequence) {
+    return root.child(chat.toString()).child(Long.toString(sequence));
+  }
+
+  private DeviceStore fileDocument(Item item, int number) {
+    return document(item.chat, item.sequence).child(Integer.toString(number));
+  }
+
+  private static JsonObject read(DeviceStore document) {
+    Bytes stored = document.read();
     return stored.isEmpty()
         ? new JsonObject()
         : (JsonObject) JSON.fromString(new String(stored.view(), StandardCharsets.UTF_8));
+  }
+
+  private static void write(DeviceStore document, JsonObject json) {
+    document.update(old -> json.isEmpty() ? Bytes.EMPTY : encode(json));
+  }
+
+  private static Bytes encode(JsonObject json) {
+    return Bytes.of(JSON.toString(json).getBytes(StandardCharsets.UTF_8));
   }
 }

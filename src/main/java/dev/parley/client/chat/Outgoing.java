@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Attachment;
@@ -106,7 +107,8 @@ public record Outgoing(
     return new Outgoing(text, replyTo, files, markup, forwarded, concern, false, poll);
   }
 
-  Content.Text content() {
+  @Internal
+  public Content.Text content() {
     List<Attachment> attached = files.stream().map(FileUpload::file).toList();
     return new Content.Text(text, replyTo, attached, markup, forwarded, Duration.ZERO, null, poll);
   }

@@ -122,8 +122,7 @@ final class StoreView {
             quoted == null ? null : quote(chat, quoted),
             missingBefore(chat, posted, view),
             message.attempts().stream().allMatch(StoredMessage::isLate),
-            posted.author().equals(self) && history.isUndelivered(message),
-            null);
+            posted.author().equals(self) && history.isUndelivered(message));
     return new ChatMessage(
         chat, message.read(), posted, message.changes(), facts(chat), view, notes);
   }
@@ -157,11 +156,6 @@ final class StoreView {
     return Optional.ofNullable(history.find(chat.chat(self), id))
         .filter(one -> isVisible(chat, one))
         .map(one -> show(chat, one));
-  }
-
-  /** The messages of a range that people see. */
-  Stream<ChatMessage> messages(Recipient chat, History.Range range) {
-    return shown(chat, history.scan(chat.chat(self), range)).map(one -> show(chat, one));
   }
 
   private Stream<FullMessage> shown(Recipient chat, Stream<FullMessage> stored) {

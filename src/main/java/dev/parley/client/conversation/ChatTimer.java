@@ -24,12 +24,6 @@ public final class ChatTimer {
 
   private ChatTimer() {}
 
-  public static Duration ofDialog(Collection<Posted> messages, long now) {
-    return latest(messages, now)
-        .map(set -> ((Content.Timer) set.content()).duration())
-        .orElse(Duration.ZERO);
-  }
-
   /** The message that sets the timer of a dialog. A device keeps it, also when nodes drop it. */
   public static Optional<Posted> latest(Collection<Posted> messages, long now) {
     return messages.stream()

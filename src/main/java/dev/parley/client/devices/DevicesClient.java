@@ -196,11 +196,6 @@ public final class DevicesClient {
     return change(state -> nameDevice(state, name));
   }
 
-  /** Removes another device from the list. That locks nobody out: it returns if it is used. */
-  public Future<Void> forgetDevice(Bytes id) {
-    return change(state -> state.clear(EntryKind.DEVICE, id, nowMs()));
-  }
-
   /** Enters this device in the list unless it has a name already. The next sync sends that. */
   public Future<Void> listThisDevice(String name) {
     return store(
@@ -228,13 +223,6 @@ public final class DevicesClient {
                 .put(text.view())
                 .array());
     state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs());
-  }
-
-  /** Notes that the user has seen this list, so that none of its devices is new any more. */
-  public Future<Void> markNoticed(List<OwnDevice> all) {
-    ByteBuffer ids = ByteBuffer.allocate(all.size() * OwnDevice.ID_BYTES);
-    all.forEach(device -> ids.put(device.id().view()));
-    return store(state -> state.noticed = Bytes.of(ids.array()));
   }
 
   private Future<Void> store(Consumer<MapState> change) {

@@ -41,12 +41,6 @@ public final class GroupCache {
     return read(chat).ops();
   }
 
-  /** Adds ops that another device of the user has verified. */
-  public void add(Hash chat, List<MemberOp> ops) {
-    History kept = read(chat);
-    write(chat, new History(ops, List.of(), kept.cursor()).with(kept.ops()));
-  }
-
   History read(Hash chat) {
     try {
       Bytes content = store.child(chat.toHex()).read();

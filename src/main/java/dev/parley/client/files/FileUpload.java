@@ -13,7 +13,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,11 +151,7 @@ public final class FileUpload {
           "%s is a picture of more than %s, whose metadata cannot be removed; put it in an archive"
               .formatted(name, Attachment.describe(MAX_PICTURE_BYTES)));
     }
-    ByteBuffer whole = ByteBuffer.allocate((int) content.size());
-    for (int index = 0; whole.hasRemaining(); index++) {
-      whole.put(content.read(index));
-    }
-    return whole.array();
+    return content.readAll();
   }
 
   private static void requireSize(String name, long size) {
@@ -203,6 +198,16 @@ public final class FileUpload {
     return Optional.ofNullable(path);
   }
 
+  /** Reads the whole content into memory. It blocks. */
+  @Internal
+  public byte[] readAll() {
+    try {
+      return content.readAll();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** The file as the message will describe it, but with zeros as its key and id. */
   public Attachment file() {
     return description;
@@ -225,7 +230,8 @@ public final class FileUpload {
   }
 
   /** Deletes a temporary copy. It blocks. */
-  void close() {
+  @Internal
+  public void close() {
     try {
       content.close();
     } catch (IOException e) {

@@ -16,6 +16,15 @@ interface Slices {
   /** It may block. */
   byte[] read(int index) throws IOException;
 
+  /** Returns the whole content, which the caller must not modify. It may block. */
+  default byte[] readAll() throws IOException {
+    ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(size()));
+    for (int index = 0; whole.hasRemaining(); index++) {
+      whole.put(read(index));
+    }
+    return whole.array();
+  }
+
   /** Frees what holds the content. */
   default void close() throws IOException {}
 
@@ -36,6 +45,11 @@ interface Slices {
       @Override
       public long size() {
         return content.length;
+      }
+
+      @Override
+      public byte[] readAll() {
+        return content;
       }
 
       @Override

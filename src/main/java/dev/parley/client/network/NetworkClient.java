@@ -106,8 +106,7 @@ public final class NetworkClient {
   }
 
   private List<Colleague> colleagues(Network network) {
-    List<Member> members =
-        lists.members(network.id(), member -> !member.address().equals(network.root()));
+    List<Member> members = peopleOf(network);
     Map<Address, Identity> identities =
         await(client.identities(members.stream().map(Member::address).toList()));
     return members.stream()
@@ -120,6 +119,20 @@ public final class NetworkClient {
                     Hlc.physicalMs(member.since()),
                     member.invitedBy().equals(network.root()) ? null : member.invitedBy()))
         .toList();
+  }
+
+  /** The addresses of all people of the network; empty at a local or open node. */
+  public Future<List<Address>> people() {
+    return procedures.call(
+        () ->
+            lists.network().stream()
+                .flatMap(network -> peopleOf(network).stream())
+                .map(Member::address)
+                .toList());
+  }
+
+  private List<Member> peopleOf(Network network) {
+    return lists.members(network.id(), member -> !member.address().equals(network.root()));
   }
 
   /** The verified names of those users who have one. It works at a node of any kind. */

@@ -6,13 +6,11 @@ import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.GroupCache;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Address;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All that a device stores for a user, in one SQLite database: keys, settings, chats and messages.
@@ -40,16 +38,9 @@ public final class ChatStorage {
   private final SignedCopies signed;
   private final History history;
 
-  /** Null for a storage in memory. */
-  private final @Nullable Address user;
+  ChatStorage(DeviceDatabase database, long maxBytes, UnaryOperator<DeviceStore> watchKeys) {
 
-  ChatStorage(
-      DeviceDatabase database,
-      @Nullable Address user,
-      long maxBytes,
-      UnaryOperator<DeviceStore> watchKeys) {
     this.database = database;
-    this.user = user;
     this.device = new Folder(database, "device");
     this.groups = new Folder(database, "groups", Math.min(maxBytes / 2, MAX_MEMORY_BYTES));
     this.shared = new DeviceMap(device.document("shared"));
@@ -65,7 +56,7 @@ public final class ChatStorage {
     requireSqlite();
     DeviceDatabase database =
         new DeviceDatabase(null, new RowCipher(SigningKey.random().privateKey()));
-    return new ChatStorage(database, null, MAX_MEMORY_BYTES, keys -> keys);
+    return new ChatStorage(database, MAX_MEMORY_BYTES, keys -> keys);
   }
 
   /**
@@ -81,7 +72,6 @@ public final class ChatStorage {
         new DeviceDatabase(fileBeside(keyFile), new RowCipher(key.privateKey()));
     return new ChatStorage(
         database,
-        key.address(),
         MAX_FILE_BYTES,
         keys -> watchKeys.apply(EarlierStorage.takeKeys(keyFile, key, keys)));
   }
@@ -107,12 +97,6 @@ public final class ChatStorage {
       throw new IllegalStateException(
           "a ChatClient needs SQLite: add the dependency org.xerial:sqlite-jdbc", e);
     }
-  }
-
-  /** False if it is encrypted with the key of another user. */
-  @Internal
-  public boolean mayBelongTo(Address address) {
-    return user == null || user.equals(address);
   }
 
   /** The user's secret, the identities of others, and the keys of chats. */

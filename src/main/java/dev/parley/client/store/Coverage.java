@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -28,7 +27,6 @@ public final class Coverage {
     int chats;
     long reachedMs;
     long listedMs;
-    long toldMs;
   }
 
   Coverage(DeviceStore store) {
@@ -66,11 +64,6 @@ public final class Coverage {
     return unixMs == 0 ? null : Instant.ofEpochMilli(unixMs);
   }
 
-  /** The periods of which the device has all messages, the oldest first. */
-  public List<Period> covered() {
-    return decode(store.read()).covered;
-  }
-
   public FetchProgress addCovered(List<Period> periods) {
     return progress(change(state -> add(periods, state.covered)));
   }
@@ -93,17 +86,6 @@ public final class Coverage {
     joined.stream().skip(Math.max(0, joined.size() - MAX_PERIODS)).forEach(covered::add);
   }
 
-  /** Returns the newest missing period, but each one only once. */
-  public Optional<Period> takeUntold() {
-    State before = decode(store.read());
-    Optional<Period> untold =
-        progress(before).missing().stream()
-            .filter(one -> one.to().toEpochMilli() > before.toldMs)
-            .max(Comparator.comparing(Period::to));
-    untold.ifPresent(period -> change(state -> state.toldMs = period.to().toEpochMilli()));
-    return untold;
-  }
-
   private State change(Consumer<State> change) {
     return decode(
         store.update(
@@ -116,7 +98,8 @@ public final class Coverage {
 
   private static Bytes encode(State state) {
     CborOutput out = new CborOutput(128).uint(state.done).uint(state.chats);
-    out.uint(state.reachedMs).uint(state.listedMs).uint(state.toldMs);
+    out.uint(state.reachedMs).uint(state.listedMs);
+    out.uint(0); // Reserved.
     state.covered.forEach(one -> out.uint(one.from().toEpochMilli()).uint(one.to().toEpochMilli()));
     return Bytes.of(out.toArray());
   }
@@ -131,7 +114,7 @@ public final class Coverage {
     state.chats = in.uint(Integer.MAX_VALUE);
     state.reachedMs = in.uint();
     state.listedMs = in.uint();
-    state.toldMs = in.uint();
+    in.uint(); // Reserved.
     while (!in.atEnd()) {
       state.covered.add(
           new Period(Instant.ofEpochMilli(in.uint()), Instant.ofEpochMilli(in.uint())));

@@ -16,9 +16,6 @@ import java.util.List;
 public record FetchProgress(
     int done, int chats, Instant reached, Instant listed, List<Period> missing) {
 
-  /** The progress of a device that has never fetched. */
-  public static final FetchProgress NONE = new FetchProgress(0, 0, null, null, List.of());
-
   /** The time between two instants. */
   public record Period(Instant from, Instant to) {}
 

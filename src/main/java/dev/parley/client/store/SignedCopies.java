@@ -65,13 +65,10 @@ public final class SignedCopies {
     return 1 == database.number("SELECT 1 FROM signed WHERE id = ?", tag(message));
   }
 
-  /** Notes whether the node refuses to take a message back. Returns whether that is news. */
-  public boolean setRefused(Message message, boolean isRefused) {
-    return 0
-        < database.update(
-            "UPDATE signed SET refused = ?1 WHERE id = ?2 AND refused != ?1",
-            isRefused,
-            tag(message));
+  /** Notes whether the node refuses to take a message back. */
+  public void setRefused(Message message, boolean isRefused) {
+    database.update(
+        "UPDATE signed SET refused = ?1 WHERE id = ?2 AND refused != ?1", isRefused, tag(message));
   }
 
   boolean isRefused(Message message) {

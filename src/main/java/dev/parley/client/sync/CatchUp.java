@@ -188,17 +188,15 @@ public final class CatchUp {
             .map(one -> one.verify(chat, sync.client.plain().address(), rejected))
             .filter(message -> message != null && !message.directive().isAddressed())
             .toList();
-    boolean hasChanged =
-        sync.ingest.take(chat, news, stored -> stored.addPeerRead(page.peerRead()));
+
+    sync.ingest.take(chat, news, stored -> stored.addPeerRead(page.peerRead()));
     news.forEach(message -> listed.add(Position.of(message)));
     news.forEach(message -> authors.add(message.author()));
     boolean hasLost =
         sync.storage.write(() -> inventory.replace(id, page.from(), page.before(), listed));
     reach(page.from());
     skipEqualParts();
-    if (hasChanged) {
-      sync.changed(chat);
-    }
+
     if (hasLost) {
       sync.handBack.offer(chat);
     }

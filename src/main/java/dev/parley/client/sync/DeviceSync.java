@@ -32,11 +32,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
@@ -62,7 +60,6 @@ public final class DeviceSync {
   private final ParleyClient plain;
   private final Address self;
   private final LostJoins lostJoins;
-  private final List<Consumer<Recipient>> watchers = new CopyOnWriteArrayList<>();
 
   /** The connection of the event stream during which the device had all new messages of a chat. */
   private final Map<Recipient, Long> current =
@@ -83,19 +80,6 @@ public final class DeviceSync {
     this.ingest = new Ingest(client, storage);
     this.handBack = new HandBack(this);
     this.lostJoins = new LostJoins(client, api, storage);
-  }
-
-  /** The watcher runs on any thread, when the messages of a chat have changed without an event. */
-  public void watch(Consumer<Recipient> watcher) {
-    watchers.add(watcher);
-  }
-
-  public void unwatch(Consumer<Recipient> watcher) {
-    watchers.remove(watcher);
-  }
-
-  void changed(Recipient chat) {
-    watchers.forEach(watcher -> watcher.accept(chat));
   }
 
   /** Begins a pass over a chat. It asks for the ops of a group that the device lacks. */
@@ -328,9 +312,7 @@ public final class DeviceSync {
 
   /** Decrypts the stored messages of a chat whose keys have come. */
   public void openWaiting(Recipient chat) {
-    if (inGroup(chat, () -> ingest.openWaiting(chat))) {
-      changed(chat);
-    }
+    inGroup(chat, () -> ingest.openWaiting(chat));
   }
 
   /**

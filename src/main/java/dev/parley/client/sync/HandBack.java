@@ -134,21 +134,18 @@ final class HandBack {
             .map(copy -> List.of(RecordJson.message(copy)))
             .toList();
     Map<Hash, String> refused = sync.api.handBack("messages", lacking);
-    boolean hasChanged =
-        sync.storage.write(
-            () -> {
-              boolean isNews = false;
-              for (Message copy : copies) {
-                if (FINAL.contains(refused.getOrDefault(copy.key(), ""))) {
-                  signed.remove(copy);
-                }
-                isNews |= signed.setRefused(copy, refused.containsKey(copy.key()));
-              }
-              return isNews;
-            });
-    if (hasChanged) {
-      sync.changed(chat);
-    }
+
+    sync.storage.write(
+        () -> {
+          for (Message copy : copies) {
+            if (FINAL.contains(refused.getOrDefault(copy.key(), ""))) {
+              signed.remove(copy);
+            }
+            signed.setRefused(copy, refused.containsKey(copy.key()));
+          }
+          return null;
+        });
+
     return FINAL.containsAll(refused.values());
   }
 }

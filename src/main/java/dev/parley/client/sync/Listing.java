@@ -134,13 +134,10 @@ public final class Listing {
     }
     ReplicaApi.Listed last = newest.get(chat.chat(plain.address()));
     Message message = last == null ? null : last.verify(chat, plain.address(), new ArrayList<>());
-    if (message != null
-        && sync.inGroup(
-            chat,
-            () ->
-                sync.ingest.take(
-                    chat, List.of(message), stored -> stored.addFirst(message.hlc())))) {
-      sync.changed(chat);
+    if (message != null) {
+      sync.inGroup(
+          chat,
+          () -> sync.ingest.take(chat, List.of(message), stored -> stored.addFirst(message.hlc())));
     }
     if (message != null && Position.of(message).equals(newestShown.get())
         || search(chat, newestShown)) {

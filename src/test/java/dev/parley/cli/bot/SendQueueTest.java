@@ -19,6 +19,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -63,10 +64,7 @@ class SendQueueTest {
   private void run(URI node, Consumer<SendQueue> work) {
     ParleyClient plain =
         ParleyClient.create(vertx, ClientOptions.of(node, key).withClock(club.clock));
-    try (SendQueue queue =
-        new SendQueue(ChatClient.of(plain, storage), root, new Numbers(root, key))) {
-      work.accept(queue);
-    }
+    work.accept(new SendQueue(ChatClient.of(plain, storage), root, new Numbers(root, key)));
     await(plain.close());
   }
 
@@ -132,7 +130,7 @@ class SendQueueTest {
         proxy.url(),
         queue -> {
           queue.add(text("first"));
-          await().until(() -> root.child("queue").json().isEmpty());
+          await().until(() -> root.child("outbox").child("queues").json().isEmpty());
           proxy.loseAnswers();
           queue.add(text("once"));
           await().until(() -> read().stream().anyMatch(one -> one.text().equals("once")));
@@ -143,9 +141,7 @@ class SendQueueTest {
 
   @Test
   void a_chat_whose_half_of_the_queue_is_full_is_told_so_also_after_a_restart() {
-    run(
-        nowhere(),
-        queue -> IntStream.range(0, SendQueue.MAX_JOBS / 2).forEach(i -> queue.add(text("" + i))));
+    run(nowhere(), queue -> IntStream.range(0, 1_000).forEach(i -> queue.add(text("" + i))));
 
     run(
         nowhere(),
@@ -181,5 +177,47 @@ class SendQueueTest {
     assertThat(await(ada.read(message.downloads().get(0))))
         .asString(StandardCharsets.UTF_8)
         .isEqualTo(log);
+  }
+
+  @Test
+  void a_reply_to_somebody_without_a_key_is_dropped_instead_of_filling_the_queue() {
+    Recipient keyless = new Recipient.Peer(club.network.addPerson(Role.MEMBER).address());
+    run(nowhere(), queue -> queue.add(Job.message(keyless, Text.plain("hello"), 0)));
+
+    run(
+        TestNetwork.url(club.network.first()),
+        queue -> await().until(() -> root.child("outbox").child("queues").json().isEmpty()));
+  }
+
+  @Test
+  void the_jobs_that_the_first_release_candidate_has_queued_are_sent() {
+    Numbers numbers = new Numbers(root, key);
+    Document queue = root.child("queue");
+    JsonObject job =
+        JsonObject.of(
+            "kind",
+            "MESSAGE",
+            "chat",
+            toAda.toString(),
+            "target",
+            0,
+            "text",
+            "tpyo",
+            "markdown",
+            false,
+            "file",
+            "a.txt");
+    queue.child(numbers.next(new Numbers.Target(toAda, null, true))).set(job);
+    queue.child(1).child("file").setBytes(new byte[] {7});
+    queue
+        .child(numbers.next(new Numbers.Target(toAda, null, true)))
+        .set(job.put("kind", "EDIT").put("target", 1).put("text", "typo").putNull("file"));
+    queue.set(JsonObject.of("1", 5, "2", 4));
+
+    List<ChatMessage> all = readAfterRestart();
+
+    assertThat(all).map(ChatMessage::text).containsExactly("typo", "end");
+    assertThat(await(ada.read(all.get(0).downloads().get(0)))).containsExactly(7);
+    assertThat(queue.json()).isEmpty();
   }
 }

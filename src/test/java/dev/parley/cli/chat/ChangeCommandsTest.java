@@ -199,7 +199,7 @@ class ChangeCommandsTest {
     assertThat(as("bob", "unpin", group, code).code()).isNotZero();
     assertThat(as("alice", "group", "description", group, "ö".repeat(251)).err())
         .contains("500 bytes");
-    assertThat(as("alice", "pin", bob, code).code()).isEqualTo(2);
+    assertThat(as("alice", "pin", bob, code).err()).contains("not a group");
 
     ok("bob", "delete", group, code);
     assertThat(

@@ -47,7 +47,8 @@ class MessageLookupTest {
             link.client().send(self, Draft.text("x".repeat(65_536)), WriteConcern.COMMITTED));
       }
 
-      assertThat(new MessageLookup(link, self).file("").files().get(0).name()).isEqualTo("old.txt");
+      assertThat(new MessageLookup(link.chat(), self).file("").files().get(0).name())
+          .isEqualTo("old.txt");
     }
   }
 
@@ -65,7 +66,7 @@ class MessageLookupTest {
               .withFile(FileUpload.of("a.txt", new byte[] {1}))
               .withFile(FileUpload.of("b.txt", new byte[] {2}));
       link.await(link.chat().send(self, album.withConcern(WriteConcern.COMMITTED)));
-      MessageLookup lookup = new MessageLookup(link, self);
+      MessageLookup lookup = new MessageLookup(link.chat(), self);
       ChatMessage message = lookup.file("");
       link.await(link.chat().files().withdraw(self, List.of(message.files().get(0))));
 

@@ -65,7 +65,7 @@ class BackfillTest {
   private FetchProgress fetchPages(int pages) {
     AtomicInteger left = new AtomicInteger(pages);
     return new Backfill(ada.start(ada.storage).reader(), 2, () -> left.getAndDecrement() > 0)
-        .fetchAll(chat -> true, progress -> {});
+        .fetchAll(progress -> {});
   }
 
   private void days(int days) {
@@ -173,8 +173,6 @@ class BackfillTest {
     assertThat(after.missing())
         .containsExactly(
             new FetchProgress.Period(before.listed(), after.listed().minus(Duration.ofDays(365))));
-    assertThat(ada.storage.coverage().takeUntold()).contains(after.missing().get(0));
-    assertThat(ada.storage.coverage().takeUntold()).isEmpty();
   }
 
   @Test

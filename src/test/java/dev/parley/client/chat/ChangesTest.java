@@ -284,7 +284,7 @@ class ChangesTest {
         .hasCauseInstanceOf(ApiException.class);
     assertThat(await(bob.chat.timer(crew))).isEqualTo(Duration.ofDays(7));
     assertThat(bob.reads(crew)).isEmpty();
-    assertThat(await(bob.chat.group(id)).updates())
+    assertThat(GroupUpdates.seenBy(bob.chat, id))
         .extracting(update -> update.describe(user -> "Alice"))
         .contains("Alice set messages to disappear after 1 week.");
   }

@@ -258,7 +258,7 @@ class ChatClientTest {
     GroupDetails group = await(alice.chat.group(crew));
 
     assertThat(group.members()).containsOnlyKeys(alice.address);
-    assertThat(group.updates())
+    assertThat(GroupUpdates.seenBy(alice.chat, crew))
         .extracting(update -> update.describe(names::get))
         .containsExactly(
             "Alice created the group.",

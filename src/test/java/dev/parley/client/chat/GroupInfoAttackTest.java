@@ -27,17 +27,18 @@ import org.junit.jupiter.api.Test;
 /** The node of a listed group is hostile. */
 class GroupInfoAttackTest {
 
+  private static final long NOW = 1_765_972_800_000L;
   private static final Address NODE = Address.parse("0x" + "e".repeat(40));
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
   private static final Hash CHAT = Ids.groupChat(NODE, ChatKind.GROUP, NONCE);
   private static final Signed BY_NODE =
       new Signed(
           NODE,
-          Staged.NOON,
+          NOW,
           NodeId.parse("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm"),
           SigningString.PLAIN,
           Signature.parse("01".repeat(Signature.LENGTH)),
-          Hlc.of(Staged.NOON, 0));
+          Hlc.of(NOW, 0));
 
   @Test
   void a_node_can_neither_describe_its_group_nor_pin_in_it() {

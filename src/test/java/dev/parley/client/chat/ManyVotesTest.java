@@ -34,6 +34,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ManyVotesTest {
 
-  private static final long NOW = Staged.NOON;
+  private static final long NOW = 1_765_972_800_000L;
   private static final Address ADMIN = member(0);
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
   private static final Hash CHAT = Ids.groupChat(ADMIN, ChatKind.GROUP, NONCE);
@@ -64,7 +65,8 @@ class ManyVotesTest {
     GroupState state = groupOf(members);
     ChatStorage storage = ChatStorage.inMemory();
     StoreView view =
-        new StoreView(storage, Blocking.of(ADMIN, SharedSettings.NONE), chat -> state, NOW);
+        new StoreView(
+            storage, new Blocking(ADMIN, Set.of(), SharedSettings.NONE), chat -> state, NOW);
     Poll days = Poll.of("Day?", List.of("Sat", "Sun"));
     StoredMessage poll = message(ADMIN, Content.Text.of(days));
     List<StoredMessage> all = new ArrayList<>();

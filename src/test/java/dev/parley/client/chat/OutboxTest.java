@@ -1,44 +1,205 @@
 package dev.parley.client.chat;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.chat.ChatModel.Connection;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.LossyProxy;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.content.Content;
+import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.StorageException;
+import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
-import io.vertx.core.Vertx;
-import io.vertx.junit5.VertxExtension;
+import dev.parley.protocol.Bytes;
+import java.io.IOException;
 import java.net.URI;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
-@ExtendWith(VertxExtension.class)
 class OutboxTest {
 
-  private static final URI NO_NODE = URI.create("http://127.0.0.1:1");
+  @TempDir private static Path directory;
+  private static Chatters chatters;
 
-  private final BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
+  private final User ada = chatters.user();
+  private final User ben = chatters.user();
+  private final List<String> rejected = new CopyOnWriteArrayList<>();
 
-  @Test
-  void queued_messages_stop_waiting_for_a_connection_when_it_is_back(Vertx vertx) throws Exception {
+  @BeforeAll
+  static void start() {
+    chatters = new Chatters(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    chatters.close();
+  }
+
+  private Outbox outbox(ChatClient client) {
+    Outbox outbox =
+        new Outbox(
+            client,
+            (entry, cause) -> rejected.add(entry.content().text() + ": " + cause.getMessage()));
+    await(outbox.start());
+    return outbox;
+  }
+
+  /** Runs a program of Ada, and ends it with whatever it has not sent. */
+  private void runAt(URI node, Consumer<Outbox> program) {
     ChatClient client =
         ChatClient.create(
-            vertx, ClientOptions.of(NO_NODE, SigningKey.random()), ChatStorage.inMemory());
-    ChatModel model = new ChatModel(client, answers::add, new ChatModel.Listener() {}, true);
-    Chat ada = new Staged(model).person("Ada");
-    model.send(ada, Outgoing.of("one"));
-    model.send(ada, Outgoing.of("two"));
-    answers.take().run();
-    assertThat(ada.entries())
-        .extracting(ChatMessage::remark)
-        .containsOnly("waits for a connection");
+            chatters.vertx, ClientOptions.of(node, ada.key).withClock(chatters.clock), ada.storage);
+    program.accept(outbox(client));
+    await(client.close());
+  }
 
-    model.connection = Connection.LIVE;
-    model.outbox.retry();
+  private void offline(Consumer<Outbox> program) {
+    runAt(URI.create("http://127.0.0.1:1"), program);
+  }
 
-    assertThat(ada.entries()).extracting(ChatMessage::text).containsExactly("one", "two");
-    assertThat(ada.entries()).extracting(ChatMessage::remark).containsOnly("");
+  private void add(Outbox outbox, String... texts) {
+    Stream.of(texts).forEach(text -> await(outbox.add(ben.dialog, Outgoing.of(text))));
+  }
+
+  /** Sends what is left, and returns the texts that Ben has then. */
+  private List<ChatMessage> delivered() {
+    Outbox outbox = outbox(ada.chat);
+    await().until(() -> await(outbox.entries()).isEmpty());
+    return ben.reads(ada.dialog).stream()
+        .filter(one -> one.content() instanceof Content.Text)
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void what_was_written_offline_is_sent_once_and_in_order_although_two_programs_find_it() {
+    offline(outbox -> add(outbox, "one", "two", "three"));
+
+    outbox(ada.start(ada.storage));
+
+    assertThat(delivered()).map(ChatMessage::text).containsExactly("one", "two", "three");
+  }
+
+  @Test
+  void a_text_whose_response_was_lost_is_neither_cancelled_nor_sent_again() {
+    LossyProxy proxy = new LossyProxy(chatters.vertx, chatters.node.url());
+    runAt(
+        proxy.url(),
+        outbox -> {
+          add(outbox, "first");
+          await(outbox.flush());
+          proxy.loseAnswers();
+          add(outbox, "once", "never");
+          await().until(() -> ben.reads(ada.dialog).size() == 2);
+          assertThat(await(outbox.cancel(ben.dialog)))
+              .map(entry -> entry.content().text())
+              .containsExactly("never");
+        });
+
+    assertThat(delivered()).map(ChatMessage::text).containsExactly("first", "once");
+  }
+
+  @Test
+  void a_chat_that_waits_for_a_key_does_not_delay_another() {
+    Recipient keyless = new Recipient.Peer(SigningKey.random().address());
+    runAt(
+        chatters.node.url(),
+        outbox -> {
+          await(outbox.add(keyless, Outgoing.of("waits")));
+          add(outbox, "passes");
+          await(outbox.flush());
+          assertThat(await(outbox.entries())).map(Outbox.Entry::chat).containsExactly(keyless);
+        });
+
+    assertThat(ben.reads(ada.dialog)).map(ChatMessage::text).containsExactly("passes");
+  }
+
+  @Test
+  void a_missing_file_is_reported_and_a_file_from_memory_survives_the_program() throws IOException {
+    Path path = Files.writeString(directory.resolve("gone.txt"), "soon gone");
+    Outgoing fromPath = Outgoing.of("path").withFile(FileUpload.of(path));
+    Outgoing fromMemory = Outgoing.of("memory").withFile(FileUpload.of("a.bin", new byte[] {7}));
+    offline(
+        outbox ->
+            Stream.of(fromPath, fromMemory).forEach(one -> await(outbox.add(ben.dialog, one))));
+    Files.delete(path);
+
+    List<ChatMessage> messages = delivered();
+
+    assertThat(rejected).singleElement().asString().startsWith("path: cannot read");
+    assertThat(messages).map(ChatMessage::text).containsExactly("memory");
+    assertThat(await(ben.chat.read(messages.get(0).downloads().get(0)))).containsExactly(7);
+  }
+
+  @Test
+  void a_delete_withdraws_the_files_of_its_message() {
+    offline(
+        outbox ->
+            await(
+                outbox.add(
+                    ben.dialog, Outgoing.of("").withFile(FileUpload.of("a.bin", new byte[] {7})))));
+    ChatMessage message = delivered().get(0);
+
+    offline(outbox -> await(outbox.add(ben.dialog, new Content.Delete(List.of(message.id())))));
+
+    assertThat(delivered().get(0).deletedBy()).isEqualTo(ada.address);
+    assertThatThrownBy(() -> await(ben.chat.read(message.downloads().get(0))))
+        .hasMessageContaining("deleted");
+  }
+
+  @Test
+  void a_text_keeps_the_timer_under_which_it_was_written() {
+    await(ada.chat.setTimer(ben.dialog, Duration.ofDays(1)));
+    offline(
+        outbox -> {
+          add(outbox, "disappears");
+          await(outbox.add(ben.dialog, new Content.Timer(Duration.ZERO)));
+          add(outbox, "stays");
+        });
+    await(ben.chat.setTimer(ada.dialog, Duration.ZERO));
+
+    assertThat(delivered()).map(one -> one.disappearsAt() != null).containsExactly(true, false);
+  }
+
+  @Test
+  void a_full_disk_fails_the_call_and_keeps_the_earlier_entries() {
+    offline(
+        outbox -> {
+          add(outbox, "kept");
+          TestStorage.fillDisk(ada.storage);
+          assertThatThrownBy(() -> add(outbox, "long ".repeat(10_000)))
+              .hasCauseInstanceOf(StorageException.class);
+          TestStorage.freeDisk(ada.storage);
+        });
+
+    assertThat(delivered()).map(ChatMessage::text).containsExactly("kept");
+  }
+
+  @Test
+  void the_texts_that_the_first_release_candidate_has_queued_are_sent() {
+    String stored =
+        """
+ {"%s": {"chat": "%s", "written": 1, "concern": "ACCEPTED", "encrypted": true,
+         "paths": [], "msg_type": 0, "text": "old", "control": ""}}"""
+            .formatted("ab".repeat(32), ben.address);
+    ada.storage
+        .document("outbox")
+        .update(none -> Bytes.of(stored.getBytes(StandardCharsets.UTF_8)));
+
+    assertThat(delivered()).map(ChatMessage::text).containsExactly("old");
+    assertThat(delivered()).hasSize(1);
   }
 }

@@ -116,7 +116,7 @@ class ProfilePictureAttackTest {
     await(alice.groups().setPicture(chat, new byte[0]));
     assertThat(await(bob.groups().picture(chat))).isEmpty();
     assertThat(await(bob.group(chat)).title()).isEqualTo("Coffee");
-    assertThat(await(bob.group(chat)).updates())
+    assertThat(GroupUpdates.seenBy(bob, chat))
         .extracting(GroupUpdate::action)
         .endsWith(Action.PICTURE_SET, Action.RENAMED, Action.PICTURE_REMOVED);
   }

@@ -18,8 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,39 +154,5 @@ class ReplicaTest {
     TestStorage.freeDisk(ben.storage);
 
     assertThat(events.nextMessage().text()).startsWith("long");
-  }
-
-  @Test
-  void what_was_written_offline_is_sent_once_though_two_programs_find_it() {
-    all.node.close();
-    ExecutorService thread = Executors.newSingleThreadExecutor();
-    try {
-      ChatModel first = model(thread);
-      thread.execute(
-          () ->
-              Stream.of("one", "two")
-                  .forEach(text -> first.send(first.chats().with(ben.dialog), Outgoing.of(text))));
-      await().until(() -> TestStorage.dump(ada.storage).contains("\"text\":\"two\""));
-      await(thread.submit(first::stop));
-      await(first.client.close());
-      all.node = all.node.startAgain();
-
-      List<ChatModel> next = List.of(model(thread), model(thread));
-      await().until(() -> ada.storage.document("outbox").read().isEmpty());
-      next.forEach(model -> await(thread.submit(model::stop)));
-    } finally {
-      thread.shutdown();
-    }
-
-    await()
-        .untilAsserted(
-            () -> assertThat(texts(ben.chat, ada.dialog)).containsExactly("two", "one", "hello"));
-  }
-
-  private ChatModel model(ExecutorService thread) {
-    ChatModel model =
-        new ChatModel(ada.start(ada.storage), thread, new ChatModel.Listener() {}, true);
-    thread.execute(model::start);
-    return model;
   }
 }

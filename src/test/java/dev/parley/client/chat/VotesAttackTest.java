@@ -21,12 +21,13 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Ben has changed his client. This is Ada's device. */
 class VotesAttackTest {
 
-  private static final long NOW = Staged.NOON;
+  private static final long NOW = 1_765_972_800_000L;
   private static final Address ADA = Address.parse("0x" + "a".repeat(40));
   private static final Address BEN = Address.parse("0x" + "b".repeat(40));
   private static final Recipient CHAT = new Recipient.Peer(BEN);
@@ -68,11 +69,12 @@ class VotesAttackTest {
   }
 
   private StoreView view() {
-    return new StoreView(storage, Blocking.of(ADA, SharedSettings.NONE), chat -> null, NOW);
+    return new StoreView(
+        storage, new Blocking(ADA, Set.of(), SharedSettings.NONE), chat -> null, NOW);
   }
 
   private List<ChatMessage> shown() {
-    return view().messages(CHAT, History.Range.OLDEST_FIRST).toList();
+    return view().rows(CHAT, History.Range.OLDEST_FIRST, ChatReader.MAX_PAGE).all();
   }
 
   private List<String> counts() {

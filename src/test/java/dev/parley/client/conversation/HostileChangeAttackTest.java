@@ -11,6 +11,7 @@ import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hlc;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -31,7 +32,8 @@ class HostileChangeAttackTest {
           .findFirst()
           .orElseThrow();
 
-  private final ChatFacts facts = group.facts(group.ops());
+  private final ChatFacts facts =
+      ChatFacts.ofGroup(group.reader(), GroupState.of(group.ops()), user -> false);
   private final Posted text = posted(1, user("ben"), 1_000, Content.Text.of("I agree"));
 
   @Test

@@ -5,16 +5,14 @@ import static dev.parley.client.conversation.Story.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.client.GroupInfo;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.content.Content;
-import dev.parley.protocol.Hash;
+import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.MemberOp;
-import java.io.IOException;
-import java.time.Duration;
+import io.vertx.core.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,13 +20,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The stories of the documentation, which the web client's tests run too. */
 class StoriesTest {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   static List<Story> stories() {
     return Story.all();
@@ -36,123 +33,86 @@ class StoriesTest {
 
   @ParameterizedTest
   @MethodSource("stories")
-  void the_view_is_what_the_story_says(Story story) throws IOException {
-    ChatFacts facts = story.facts(story.ops());
+  void the_client_shows_what_the_story_says(Story story) {
+    List<Object> arrivals = arrivals(story);
+    check(story, arrivals, 0);
 
-    List<ChatView.Row> rows = ChatView.of(story.messages(), facts, story.now()).rows();
-
-    JsonNode view = JSON.readTree(JSON.writeValueAsBytes(describe(rows)));
-    assertThat(view).isEqualTo(story.json().get("view"));
-    for (ChatView.Row row : rows) {
-      JsonNode can = story.json().path("can").get(String.valueOf(number(row.message().id())));
-      if (can != null) {
-        assertThat(describe(Actions.of(row.message(), row.view(), facts))).isEqualTo(can.asText());
-      }
-    }
+    Collections.reverse(arrivals);
+    check(story, arrivals, story.now() / arrivals.size());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("stories")
-  void every_order_of_arrival_gives_one_view_also_on_a_device_that_erases(Story story) {
-    List<MemberOp> ops = story.ops();
-    List<MemberOp> first = ops.subList(0, ops.size() - story.json().path("ops").size());
-    List<Object> arrivals = new ArrayList<>(story.messages());
-    arrivals.addAll(ops.subList(first.size(), ops.size()));
-    assertThat(arrivals).hasSizeLessThanOrEqualTo(7);
-    Map<List<MemberOp>, ChatFacts> facts = new HashMap<>();
-    long now = story.now();
-    Outcome expected =
-        new Outcome(
-            views(ChatView.of(story.messages(), story.facts(ops), now)),
-            Duration.ofSeconds(story.json().path("timer").asLong()),
-            story.json().path("description").asText(),
-            Story.map(story.json().path("pins"), JsonNode::asInt),
-            Story.map(story.json().path("erased"), JsonNode::asInt));
-
+  void every_order_of_arrival_gives_the_same_view(Story story) {
     permute(
-        arrivals,
+        arrivals(story),
         0,
         order -> {
-          // All at once at the end, and spread over the time until then.
-          for (long pause : new long[] {0, now / order.size()}) {
-            Device device = new Device(story, first, facts);
-            for (int i = 0; i < order.size(); i++) {
-              device.receive(order.get(i));
-              device.erase(now - pause * (order.size() - 1 - i));
-            }
-            assertThat(device.outcome(now)).as("%s", order).isEqualTo(expected);
-          }
-          List<Posted> messages =
-              order.stream().filter(Posted.class::isInstance).map(Posted.class::cast).toList();
-          ChatView unerased = ChatView.of(messages, facts.computeIfAbsent(ops, story::facts), now);
-          assertThat(views(unerased)).as("%s", order).isEqualTo(expected.views());
+          check(story, order, 0);
+          check(story, order, story.now() / order.size());
         });
   }
 
-  private record Shown(Hash id, MessageView view, Content.Previous missingBefore) {}
+  /** The story's own ops and its messages. */
+  private static List<Object> arrivals(Story story) {
+    List<MemberOp> ops = story.ops();
+    List<Object> arrivals =
+        new ArrayList<>(ops.subList(ops.size() - story.json().path("ops").size(), ops.size()));
+    arrivals.addAll(story.messages());
+    return arrivals;
+  }
 
-  private record Outcome(
-      List<Shown> views,
-      Duration timer,
-      String description,
-      List<Integer> pins,
-      List<Integer> erased) {}
-
-  /** Keeps what arrives, and erases what the rules say as soon as they say it. */
-  private static final class Device {
-
-    private final Story story;
-    private final Map<List<MemberOp>, ChatFacts> knownFacts;
-    private final List<Posted> messages = new ArrayList<>();
-    private final List<Integer> erased = new ArrayList<>();
-    private List<MemberOp> ops;
-    private ChatFacts facts;
-
-    Device(Story story, List<MemberOp> first, Map<List<MemberOp>, ChatFacts> knownFacts) {
-      this.story = story;
-      this.knownFacts = knownFacts;
-      ops = first;
-      facts = knownFacts.computeIfAbsent(ops, story::facts);
-    }
-
-    void receive(Object arrival) {
-      if (arrival instanceof MemberOp op) {
-        ops = Stream.concat(ops.stream(), Stream.of(op)).toList();
-        facts = knownFacts.computeIfAbsent(ops, story::facts);
-      } else {
-        messages.add((Posted) arrival);
+  /** The records arrive at intervals, the last one at the story's time. */
+  private static void check(Story story, List<Object> order, long intervalMs) {
+    JsonNode expected = story.json();
+    List<Object> steps =
+        order.stream().map(one -> one instanceof StoredMessage it ? number(it.id()) : one).toList();
+    try (StoryDevice device = new StoryDevice(story)) {
+      List<MemberOp> ops = story.ops();
+      ops.subList(0, ops.size() - expected.path("ops").size()).forEach(op -> device.receive(op, 0));
+      for (int i = 0; i < order.size(); i++) {
+        device.receive(order.get(i), story.now() - intervalMs * (order.size() - 1 - i));
       }
-    }
 
-    void erase(long now) {
-      for (Posted message : List.copyOf(messages)) {
-        Posted.Erased rest = MessageView.of(message, messages, facts, now).erased();
-        if (rest != null) {
-          messages.set(messages.indexOf(message), message.erase(rest));
-          erased.add(number(message.id()));
-          List<Posted> changes =
-              messages.stream()
-                  .filter(
-                      one ->
-                          !(one.content() instanceof Content.Delete)
-                              && one.content().targets().contains(message.id()))
-                  .toList();
-          messages.removeAll(changes);
-          changes.forEach(change -> erased.add(number(change.id())));
+      List<ChatMessage> messages = device.messages();
+      assertThat(Json.decodeValue(Json.encode(describe(messages))))
+          .as("after %s", steps)
+          .isEqualTo(Json.decodeValue(expected.get("view").toString()));
+      for (ChatMessage message : messages) {
+        JsonNode can = expected.path("can").get(String.valueOf(number(message.id())));
+        if (can != null) {
+          assertThat(describe(message.actions())).isEqualTo(can.asText());
+        }
+      }
+      assertThat(device.timer()).hasSeconds(expected.path("timer").asLong());
+      assertThat(device.group().map(GroupDetails::description).orElse(""))
+          .isEqualTo(expected.path("description").asText());
+      assertThat(device.group().map(GroupDetails::pins).orElse(List.of()))
+          .map(Story::number)
+          .isEqualTo(Story.map(expected.path("pins"), JsonNode::asInt));
+      List<Integer> erased = Story.map(expected.path("erased"), JsonNode::asInt);
+      for (StoredMessage message : story.messages()) {
+        int number = number(message.id());
+        if (erased.contains(number) || !isWithdrawnEdit(message.posted(), story)) {
+          assertThat(device.hasErased(message.id()))
+              .as("%d is erased after %s", number, steps)
+              .isEqualTo(erased.contains(number));
         }
       }
     }
+  }
 
-    Outcome outcome(long now) {
-      GroupInfo info =
-          story.isDialog() ? new GroupInfo("", List.of()) : GroupInfo.of(facts.group(), ops);
-      return new Outcome(
-          views(ChatView.of(messages, facts, now)),
-          story.isDialog() ? ChatTimer.ofDialog(messages, now) : facts.group().timer(ops),
-          info.description(),
-          info.pins().stream().map(pin -> number(pin.id())).toList(),
-          erased.stream().distinct().sorted().toList());
-    }
+  /** Such an edit never counts, and the store erases it early if it arrives before its target. */
+  private static boolean isWithdrawnEdit(Posted message, Story story) {
+    return message.content() instanceof Content.Edit edit
+        && story.messages().stream()
+            .map(StoredMessage::posted)
+            .anyMatch(
+                other ->
+                    other.author().equals(message.author())
+                        && other.content() instanceof Content.Delete delete
+                        && delete.targets().contains(edit.target()));
   }
 
   private static void permute(List<Object> items, int from, Consumer<List<Object>> check) {
@@ -166,12 +126,6 @@ class StoriesTest {
     }
   }
 
-  private static List<Shown> views(ChatView chat) {
-    return chat.rows().stream()
-        .map(row -> new Shown(row.message().id(), row.view(), row.missingBefore()))
-        .toList();
-  }
-
   private static String describe(Actions can) {
     return Stream.of(
             can.react() ? "react" : "",
@@ -182,18 +136,20 @@ class StoriesTest {
         .collect(Collectors.joining(" "));
   }
 
-  private static List<Map<String, Object>> describe(List<ChatView.Row> rows) {
+  private static List<Map<String, Object>> describe(List<ChatMessage> rows) {
     return rows.stream().map(StoriesTest::describe).toList();
   }
 
-  private static Map<String, Object> describe(ChatView.Row row) {
+  private static Map<String, Object> describe(ChatMessage row) {
     MessageView view = row.view();
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("id", number(row.message().id()));
+    json.put("id", number(row.id()));
     json.put("admin", view.admin() == null ? null : name(view.admin()));
     json.put("edited", view.editedAt());
     json.put("erase", view.eraseAt());
-    json.put("missing", row.missingBefore() == null ? null : number(row.missingBefore().id()));
+    json.put(
+        "missing",
+        row.missingBefore() ? number(((Content.Text) row.content()).previous().id()) : null);
     json.put("mentions_reader", view.mentionsUser());
     json.put(
         "reactions",

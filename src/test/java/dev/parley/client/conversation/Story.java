@@ -2,21 +2,27 @@ package dev.parley.client.conversation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.client.Recipient;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
 import dev.parley.client.content.Poll;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.store.StoredMessage;
+import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Directive;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
@@ -32,18 +38,29 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A story of the documentation, as the records that a device would have. */
 record Story(JsonNode json) {
 
   private static final JsonNode FILE = read();
+
+  /** A client needs a private key, so the users get real addresses, in the order of the file's. */
+  private static final List<String> USERS = List.of("ada", "ben", "cy", "dan", "eve");
+
+  private static final List<SigningKey> KEYS =
+      IntStream.rangeClosed(1, USERS.size())
+          .mapToObj(number -> SigningKey.of(id(number).toArray()))
+          .sorted(Comparator.comparing(SigningKey::address))
+          .toList();
+
   private static final NodeId NODE =
       NodeId.parse("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm");
   private static final Signature UNSIGNED = Signature.parse("01".repeat(Signature.LENGTH));
@@ -62,15 +79,11 @@ record Story(JsonNode json) {
   }
 
   static Address user(String name) {
-    return Address.parse(FILE.get("users").get(name).asText());
+    return name.equals("all") ? Mention.ALL : KEYS.get(USERS.indexOf(name)).address();
   }
 
   static String name(Address user) {
-    return FILE.get("users").properties().stream()
-        .filter(one -> one.getValue().asText().equals(user.toString()))
-        .findFirst()
-        .orElseThrow()
-        .getKey();
+    return USERS.stream().filter(name -> user(name).equals(user)).findFirst().orElse("all");
   }
 
   static Hash id(int number) {
@@ -95,12 +108,26 @@ record Story(JsonNode json) {
     return json.get("chat").asText().equals("dialog");
   }
 
-  ChatFacts facts(List<MemberOp> ops) {
-    Address reader = user(json.get("reader").asText());
-    Predicate<Address> blocked = map(json.path("blocked"), name -> user(name.asText()))::contains;
+  Address reader() {
+    return user(json.get("reader").asText());
+  }
+
+  SigningKey readerKey() {
+    return KEYS.get(USERS.indexOf(name(reader())));
+  }
+
+  List<Address> blocked() {
+    return map(json.path("blocked"), name -> user(name.asText()));
+  }
+
+  Recipient chat() {
     return isDialog()
-        ? ChatFacts.ofDialog(reader, user(reader.equals(user("ada")) ? "ben" : "ada"), blocked)
-        : ChatFacts.ofGroup(reader, GroupState.of(ops), blocked);
+        ? new Recipient.Peer(otherThan(reader()))
+        : new Recipient.Group(ops().get(0).chat());
+  }
+
+  private static Address otherThan(Address user) {
+    return user(user.equals(user("ada")) ? "ben" : "ada");
   }
 
   /** The ops with which every group begins, and then the story's own. */
@@ -168,27 +195,40 @@ record Story(JsonNode json) {
     return value.array();
   }
 
-  List<Posted> messages() {
+  List<StoredMessage> messages() {
     return map(json.get("messages"), this::message);
   }
 
-  private Posted message(JsonNode message) {
+  private StoredMessage message(JsonNode message) {
     long ts = message.get("ts").asLong();
-    boolean isEncrypted = !message.has("plain");
-    return new Posted(
-        id(message.get("id").asInt()),
-        user(message.get("author").asText()),
-        ts,
-        Hlc.of(message.path("stamp").asLong(ts), 0),
-        message.get("type").asInt() == 0,
-        isEncrypted,
-        message.has("unreadable")
-            ? new Content.Unreadable()
-            : Content.of(content(message).toDraft()),
-        message.path("received").asLong(ts),
-        null,
-        false,
-        message.has("erases") ? Directive.erases(content(message).targets()) : Directive.NONE);
+    Address author = user(message.get("author").asText());
+    Draft draft = content(message).toDraft();
+    Message record =
+        Message.stored(
+            id(message.get("id").asInt()),
+            chat().chat(reader()),
+            isDialog() ? ChatKind.DM : ops().get(0).kind(),
+            isDialog() ? otherThan(author) : null,
+            draft.type(),
+            draft.text().getBytes(StandardCharsets.UTF_8),
+            draft.control(),
+            message.has("erases") ? Directive.erases(content(message).targets()) : Directive.NONE,
+            new Signed(
+                author,
+                ts,
+                NODE,
+                SigningString.PLAIN,
+                UNSIGNED,
+                Hlc.of(message.path("stamp").asLong(ts), 0)));
+    return StoredMessage.of(
+        new ReadMessage(record, record, protection(message)), message.path("received").asLong(ts));
+  }
+
+  private static Protection protection(JsonNode message) {
+    if (message.has("unreadable")) {
+      return new Protection.Unreadable(Protection.Reason.NO_KEY);
+    }
+    return message.has("plain") ? new Protection.None() : new Protection.Encrypted(false);
   }
 
   private Content content(JsonNode message) {

@@ -11,6 +11,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.network.LinkRefusedException.Reason;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
@@ -103,7 +104,7 @@ class LinkClientTest {
         .singleElement()
         .matches(line -> line.accepted() && line.unread() == 1);
     Map<Address, String> names = Map.of(ada.address(), "Ada", mara.address(), "Mara");
-    assertThat(await(mara.group(group)).updates())
+    assertThat(GroupUpdates.seenBy(mara, group))
         .extracting(update -> update.describe(names::get))
         .containsExactly("Ada created the group.", "Mara joined with Ada's link.");
   }

@@ -12,6 +12,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.network.GroupListing.State;
 import dev.parley.client.store.ChatStorage;
@@ -167,7 +168,7 @@ class ListedGroupsClientTest {
     await().untilAsserted(() -> assertThat(members(ben, juniors)).isEqualTo(both));
 
     Map<Address, String> names = Map.of(ada.address(), "Ada", ben.address(), "Ben");
-    assertThat(await(ben.group(juniors)).updates())
+    assertThat(GroupUpdates.seenBy(ben, juniors))
         .map(update -> update.describe(names::get))
         .containsExactly("Ben joined.", "Ada joined.");
     assertThat(await(ben.encrypted().members(juniors)).members())

@@ -112,7 +112,7 @@ class HistoryTest {
 
   @Test
   void above_its_limit_the_largest_chat_loses_its_oldest_messages() {
-    ChatStorage small = new ChatStorage(storage.database, null, 1 << 20, keys -> keys);
+    ChatStorage small = new ChatStorage(storage.database, 1 << 20, keys -> keys);
     Chatter eve = Chatter.create();
     ann.gets(small, bob, Draft.text("the oldest"), NOW - 9_000);
 

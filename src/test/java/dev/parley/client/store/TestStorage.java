@@ -19,7 +19,7 @@ public final class TestStorage {
 
   /** The same database with other keys. */
   public static ChatStorage withKeys(ChatStorage storage, DeviceStore keys) {
-    return new ChatStorage(storage.database, null, Long.MAX_VALUE, own -> keys);
+    return new ChatStorage(storage.database, Long.MAX_VALUE, own -> keys);
   }
 
   public static ChatStorage beside(Path keyFile, SigningKey key) {

@@ -8,9 +8,6 @@ import java.util.Map;
 /** Names for common reactions, since many terminals have no emoji picker. */
 public final class EmojiNames {
 
-  /** The reactions on the keys 1 to 6. */
-  public static final List<String> QUICK = List.of("👍", "❤️", "😂", "😮", "😢", "🙏");
-
   private static final Map<String, String> BY_NAME =
       Map.ofEntries(
           Map.entry(":+1:", "👍"),
@@ -30,7 +27,7 @@ public final class EmojiNames {
           Map.entry(":check:", "✅"),
           Map.entry(":x:", "❌"));
 
-  public static final List<String> NAMES = BY_NAME.keySet().stream().sorted().toList();
+  private static final List<String> NAMES = BY_NAME.keySet().stream().sorted().toList();
 
   private EmojiNames() {}
 

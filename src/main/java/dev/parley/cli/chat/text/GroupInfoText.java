@@ -3,7 +3,7 @@ package dev.parley.cli.chat.text;
 import dev.parley.cli.shell.Printable;
 import java.util.List;
 
-/** The words for a group's description and its pinned messages. */
+/** The words for a group's description, its history setting and its pinned messages. */
 public final class GroupInfoText {
 
   /** It stands before the time of a message, where no text can imitate it. */
@@ -17,5 +17,9 @@ public final class GroupInfoText {
         .filter(line -> !line.isBlank())
         .map(line -> "-- About: " + Printable.of(line))
         .toList();
+  }
+
+  public static String history(boolean isOn) {
+    return isOn ? "New members see earlier messages." : "New members do not see earlier messages.";
   }
 }

@@ -6,8 +6,6 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +15,11 @@ import java.util.stream.Collectors;
 /**
  * Messages as escaped lines, for the line mode and {@code chat read}.
  *
- * @param form for the time of a message
  * @param name names a user
  * @param save what follows the name of a file: how to save it
  */
 public record MessageLines(
-    Address self,
-    DateTimeFormatter form,
-    Function<Address, String> name,
-    Function<ChatMessage, String> save) {
+    Address self, Function<Address, String> name, Function<ChatMessage, String> save) {
 
   /**
    * The lines of several messages. One below the user's last message says that it was read.
@@ -52,7 +46,7 @@ public record MessageLines(
       }
       lines.addAll(of(prefix.apply(entry), entry));
       if (i == lastOwn) {
-        receipt.apply(entry).ifPresent(read -> lines.add(ContentText.of(read, this::time)));
+        receipt.apply(entry).ifPresent(read -> lines.add(ContentText.of(read, TimeText::date)));
       }
     }
     return lines;
@@ -67,7 +61,13 @@ public record MessageLines(
     if (entry.quote() != null && entry.deletedBy() == null) {
       lines.add("In reply to " + ContentText.of(entry.quote(), name));
     }
-    lines.add(prefix + time(entry.time()) + ' ' + name.apply(entry.author()) + "> " + text(entry));
+    lines.add(
+        prefix
+            + TimeText.date(entry.time())
+            + ' '
+            + name.apply(entry.author())
+            + "> "
+            + text(entry));
     if (entry.poll() != null) {
       lines.addAll(PollText.lines(entry.poll(), entry.votes(), name));
     }
@@ -97,9 +97,5 @@ public record MessageLines(
     parts.addAll(ContentText.notes(entry, TimeText::date));
     parts.removeIf(String::isEmpty);
     return String.join(" ", parts);
-  }
-
-  private String time(Instant time) {
-    return TimeText.of(form, time);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.cli.chat.text;
 
-import dev.parley.base.Malformed;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Recipient;
@@ -14,7 +13,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Tells of other people's new keys, and accepts them. */
+/** Describes other people's new keys. */
 public final class NewKeyCommands {
   private NewKeyCommands() {}
 
@@ -93,26 +92,5 @@ public final class NewKeyCommands {
     return name == null
         ? user.toString()
         : Printable.quoted(name) + " (" + user.toString().substring(0, 10) + ")";
-  }
-
-  /**
-   * Accepts the new key of somebody in a dialog, or puts it into a group.
-   *
-   * @return the chat that goes on
-   */
-  public static Future<Recipient> accept(ChatClient client, Recipient open, Address old) {
-    return offered(client, open)
-        .map(
-            offers ->
-                offers.stream()
-                    .filter(one -> one.old().equals(old))
-                    .findAny()
-                    .orElseThrow(
-                        () -> new Malformed("there is no new key of " + old + " to accept here")))
-        .compose(
-            change ->
-                open instanceof Recipient.Group group
-                    ? client.keyChanges().putInPlace(group.chat(), change).map(open)
-                    : client.keyChanges().accept(change).map(new Recipient.Peer(change.key())));
   }
 }

@@ -10,26 +10,27 @@ import dev.parley.client.e2ee.MissingKeysException;
 /** The texts with which the terminal reports what has happened. */
 public final class Notices {
 
-  public static final String NOT_INVITED =
+  public static final String NOT_MEMBER = "You are no longer in this group.";
+
+  private static final String NOT_INVITED =
       "You are not in this private network. Ask one of its admins.";
 
-  public static final String WAITING =
+  private static final String WAITING =
       "You have asked to join, and an admin must still approve that. Try again later.";
 
   private Notices() {}
 
   /** Explains why a dialog with a blocked user is empty, and names the command that undoes it. */
-  public static String hidden(Recipient dialog, String unblock) {
-    return "You have blocked this person, so their answers are hidden. To see the conversation: "
-        + unblock
-        + ' '
+  public static String hidden(Recipient dialog) {
+    return "You have blocked this person, so their answers are hidden. To see the conversation:"
+        + " parley chat unblock "
         + dialog;
   }
 
   /** A one-line description of a failure. */
   public static String of(Throwable failure) {
     if (failure instanceof UnreachableException) {
-      return "No connection. Try again later.";
+      return "No connection.";
     }
     if (failure instanceof MissingKeysException missing) {
       return of(missing.status());
@@ -61,7 +62,7 @@ public final class Notices {
 
   private static String of(ApiException refusal) {
     return switch (refusal.code()) {
-      case "not_member" -> "You are no longer in this group.";
+      case "not_member" -> NOT_MEMBER;
       case "not_invited" -> ApiException.isWaiting(refusal) ? WAITING : NOT_INVITED;
       case "quota_exceeded" ->
           "Your storage is full. Short texts still work. Ask an admin of the network for more space.";

@@ -83,11 +83,6 @@ public record TypedText(Markup markup, List<String> warnings) {
     return labels;
   }
 
-  /** What to type after the at sign to mention a user with this name. */
-  public static String label(Address user, String name) {
-    return isReserved(name) ? user.toString() : name;
-  }
-
   /** Whether a name would catch the mentions of everybody, or those of an address. */
   private static boolean isReserved(String name) {
     return name.matches("(?is)all(\\W.*)?|0x\\p{XDigit}{40}.*");

@@ -1,2 +1,2 @@
-/** The words that single commands and the interactive chat share: they read and describe things. */
+/** Formats messages and notices for the terminal, and parses what users type. */
 package dev.parley.cli.chat.text;

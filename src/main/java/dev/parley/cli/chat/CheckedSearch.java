@@ -1,0 +1,68 @@
+package dev.parley.cli.chat;
+
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
+import dev.parley.client.chat.Answer;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatPage;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Searches the history, and reads what is new in the chats of the results, once for each chat. So
+ * it does not find what was deleted or edited since the user last read there. Run one search at a
+ * time.
+ */
+final class CheckedSearch {
+
+  private final ChatClient client;
+  private final Set<Recipient> checked = new HashSet<>();
+  private Throwable outage;
+
+  CheckedSearch(ChatClient client) {
+    this.client = client;
+  }
+
+  /** See {@link ChatClient#search(String, Recipient, Address, MessageFilter)}. */
+  Future<ChatPage> search(String words, Recipient in, Address author, MessageFilter filter) {
+    return client
+        .search(words, in, author, filter)
+        .compose(
+            page -> {
+              List<Recipient> unchecked =
+                  page.messages().stream().map(ChatMessage::chat).filter(checked::add).toList();
+              if (unchecked.isEmpty() || outage != null) {
+                return Future.succeededFuture(page);
+              }
+              Future<Void> done = Future.succeededFuture();
+              for (Recipient chat : unchecked) {
+                done =
+                    done.compose(before -> outage == null ? check(chat) : Future.succeededFuture());
+              }
+              return done.compose(all -> search(words, in, author, filter));
+            });
+  }
+
+  /** A chat that the node refuses, such as a group that the user has left, stays as it is. */
+  private Future<Void> check(Recipient chat) {
+    return client
+        .messages(chat, MessageFilter.latest(1))
+        .map(Answer::failure)
+        .otherwise(failure -> failure)
+        .map(
+            failure -> {
+              outage = Retries.isTemporary(failure) ? failure : null;
+              return null;
+            });
+  }
+
+  /** Why the node was no longer asked; null if it has answered. */
+  Throwable outage() {
+    return outage;
+  }
+}

@@ -1,0 +1,169 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
+import dev.parley.client.network.KeyChanges;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the user or group that a name refers to. The methods block, and throw {@link Malformed}
+ * unless there is exactly one.
+ *
+ * <p>Anybody can take any name. Therefore message requests from strangers are not candidates, names
+ * that look alike are ambiguous, and an address or a chat id is never treated as a name.
+ */
+public final class NameResolver {
+
+  private static final Pattern ID = Pattern.compile("0x\\p{XDigit}{8,}|\\p{XDigit}{40,}");
+  private static final int MAX_LISTED_MATCHES = 10;
+
+  private record Candidate(Recipient recipient, String name) {}
+
+  private final ChatClient client;
+
+  public NameResolver(ChatClient client) {
+    this.client = client;
+  }
+
+  /** See {@link ChatClient#findChat}. */
+  public Recipient chat(String name) {
+    return resolve(
+        name,
+        "person or group",
+        () -> {
+          List<Conversation> chats = chats();
+          return Stream.concat(groupsAmong(chats), namesOf(knownUsers(chats)));
+        });
+  }
+
+  /** Finds one of the user's groups. */
+  public Hash group(String title) {
+    if (resolve(title, "group", () -> groupsAmong(chats())) instanceof Recipient.Group group) {
+      return group.chat();
+    }
+    throw new Malformed(title + " is a person, not a group");
+  }
+
+  /** Finds a contact, a member of one of the user's groups, or a person in the private network. */
+  public Address user(String name) {
+    return user(name, () -> knownUsers(chats()));
+  }
+
+  /** Finds a user among some candidates, which are not needed if the name is an address. */
+  public Address user(String name, Supplier<Collection<Address>> candidates) {
+    if (resolve(name, "person", () -> namesOf(candidates.get())) instanceof Recipient.Peer peer) {
+      return peer.address();
+    }
+    throw new Malformed(name + " is a group, not a person");
+  }
+
+  private static Recipient resolve(
+      String name, String noun, Supplier<Stream<Candidate>> candidates) {
+    if (ID.matcher(name).matches()) {
+      return Recipient.parse(name);
+    } else if (name.isBlank()) {
+      throw new Malformed("name a " + noun);
+    }
+    String skeleton = Lookalike.of(name);
+    List<Candidate> similar =
+        candidates.get().filter(one -> Lookalike.of(one.name).equals(skeleton)).toList();
+    List<Recipient> matches = similar.stream().map(Candidate::recipient).distinct().toList();
+    if (matches.size() > 1) {
+      String ids =
+          matches.stream()
+              .limit(MAX_LISTED_MATCHES)
+              .map(Recipient::toString)
+              .collect(Collectors.joining(", "));
+      throw new Malformed("the name \"%s\" is ambiguous; use one of: %s".formatted(name, ids));
+    } else if (similar.stream().noneMatch(one -> one.name.equalsIgnoreCase(name))) {
+      throw new Malformed(
+          "found no %s named \"%s\"; give the whole name, or the address or chat id"
+              .formatted(noun, name));
+    }
+    return matches.get(0);
+  }
+
+  /** Returns the user's conversations without the message requests of strangers. */
+  private List<Conversation> chats() {
+    Conversations lists = new Conversations(client.reader());
+    List<Conversation> requests =
+        lists.list(InboxFilter.REQUESTS, ChatReader.MAX_PAGE, null).page().conversations();
+    Set<Recipient> fromMembers =
+        await(
+            client
+                .fromFellowMembers(requests.stream().map(Conversation::recipient).toList())
+                .recover(ifOffline(Set.of())));
+    return Stream.concat(
+            lists
+                .list(InboxFilter.ACCEPTED, Conversations.MAX_CHATS, null)
+                .page()
+                .conversations()
+                .stream(),
+            requests.stream().filter(chat -> fromMembers.contains(chat.recipient())))
+        .toList();
+  }
+
+  private static Stream<Candidate> groupsAmong(List<Conversation> chats) {
+    return chats.stream()
+        .filter(chat -> chat.peer() == null)
+        .map(chat -> new Candidate(chat.recipient(), chat.title()));
+  }
+
+  private Set<Address> knownUsers(List<Conversation> chats) {
+    Set<Address> users = new HashSet<>(Set.of(client.address()));
+    chats.stream().flatMap(this::writersIn).forEach(users::add);
+    users.addAll(await(client.network().people().recover(ifOffline(List.of()))));
+    // A replaced key keeps its name, and may still be in chats.
+    KeyChanges changes = client.encrypted().knownKeyChanges();
+    users.removeIf(user -> changes.nextKey(user).isPresent());
+    return users;
+  }
+
+  private Stream<Address> writersIn(Conversation chat) {
+    if (chat.peer() != null) {
+      return Stream.of(chat.peer());
+    }
+    GroupState state = client.encrypted().knownGroupState(chat.chat());
+    return state == null
+        ? Stream.empty()
+        : state.users().keySet().stream()
+            .filter(user -> state.group().mayWrite(state.membership(user).role()));
+  }
+
+  /**
+   * Bypasses the cache of names while a node answers, since a missing name could hide a conflict.
+   */
+  private Stream<Candidate> namesOf(Collection<Address> users) {
+    Map<Address, String> cached = await(client.encrypted().names(users));
+    Map<Address, String> names = await(client.network().names(users).recover(ifOffline(cached)));
+    Map<Address, String> nicknames = client.storage().shared().read().nicknames();
+    nicknames.keySet().retainAll(users);
+    return Stream.concat(names.entrySet().stream(), nicknames.entrySet().stream())
+        .map(named -> new Candidate(new Recipient.Peer(named.getKey()), named.getValue()));
+  }
+
+  private static <T> Function<Throwable, Future<T>> ifOffline(T fallback) {
+    return failure ->
+        Retries.isTemporary(failure)
+            ? Future.succeededFuture(fallback)
+            : Future.failedFuture(failure);
+  }
+}

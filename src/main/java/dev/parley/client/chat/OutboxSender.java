@@ -1,0 +1,174 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ClosedException;
+import dev.parley.client.Recipient;
+import dev.parley.client.UnconfirmedException;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.OutboxStore.Item;
+import dev.parley.client.content.Content;
+import dev.parley.client.conversation.Repeats;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.files.FileUpload;
+import dev.parley.client.store.StorageException;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Makes the attempts of an {@link Outbox}, and classifies their failures. The methods block. */
+final class OutboxSender {
+
+  private final ChatClient client;
+  private final OutboxStore store;
+  private final Outbox.Listener listener;
+
+  /** The files of the running attempts, by the id of their entry. */
+  private final Map<Hash, List<FileUpload>> uploads = new ConcurrentHashMap<>();
+
+  /** Aborts an attempt whose entry was cancelled, or signed by another program. */
+  private static final class StaleEntryException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** Stores each attempt before a node gets it, so that a retry after a crash is idempotent. */
+  private final class Journal extends ChatWriter.Attempts {
+
+    private final Item item;
+
+    Journal(Item item) {
+      this.item = item;
+      this.first = item.attempt();
+    }
+
+    @Override
+    void signed(Content content, Repeats.Attempt attempt) {
+      if (!store.compareAndSetAttempt(item, first, attempt, content)) {
+        throw new StaleEntryException();
+      }
+      super.signed(content, attempt);
+    }
+  }
+
+  OutboxSender(ChatClient client, OutboxStore store, Outbox.Listener listener) {
+    this.client = client;
+    this.store = store;
+    this.listener = listener;
+  }
+
+  /**
+   * Gives a text the timer under which it was written. It then disappears even if somebody else
+   * turns the timer off before it is sent.
+   */
+  Content withKnownTimer(Recipient chat, Content content) {
+    if (!(content instanceof Content.Text text) || !text.timer().isZero()) {
+      return content;
+    }
+    Duration timer = knownTimer(chat);
+    boolean applies =
+        !timer.isZero()
+            && store.entries(chat).stream()
+                .noneMatch(entry -> entry.content() instanceof Content.Timer);
+    return applies ? text.withTimer(timer) : text;
+  }
+
+  private Duration knownTimer(Recipient chat) {
+    if (chat instanceof Recipient.Peer dialog) {
+      return ChatWriter.durationOf(client.reader().knownTimer(dialog));
+    }
+    Hash group = chat.chat(client.address());
+    GroupState state = client.encrypted().knownGroupState(group);
+    return state == null ? Duration.ZERO : state.timer(client.encrypted().knownGroupOps(group));
+  }
+
+  /**
+   * Tries to send the first entry of a chat. Throws if the attempt must be retried later.
+   *
+   * @return false if the chat has no entry
+   */
+  boolean sendFirst(Recipient chat) {
+    Item item = store.first(chat);
+    if (item == null) {
+      return false;
+    }
+    Hash messageId;
+    try {
+      messageId = send(item);
+    } catch (StaleEntryException e) {
+      return true;
+    } catch (RuntimeException failure) {
+      handleFailure(item, failure);
+      return true;
+    }
+    listener.sent(item.entry(), messageId);
+    store.remove(item);
+    return true;
+  }
+
+  /** Returns the id of a text, and null for a change. */
+  private Hash send(Item item) {
+    Outbox.Entry entry = item.entry();
+    Journal journal = new Journal(item);
+    boolean isSigned = item.attempt() != null;
+    Content content = isSigned ? entry.content() : listener.resolve(entry.content());
+    if (!(content instanceof Content.Text text)) {
+      client.writer().change(entry.chat(), content, journal);
+      return null;
+    }
+    List<FileUpload> files = isSigned ? List.of() : store.openFiles(item);
+    // The outbox retries, and frees the thread for other chats in the meantime.
+    files.forEach(file -> file.retryFor(Duration.ZERO));
+    Outgoing options = new Outgoing(text.text(), text.replyTo(), files, WriteConcern.COMMITTED);
+    uploads.put(entry.id(), files);
+    try {
+      client
+          .writer()
+          .resume(
+              entry.chat(), text, item.isEncrypted() ? options : options.unencrypted(), journal);
+    } finally {
+      uploads.remove(entry.id());
+      files.forEach(FileUpload::close);
+    }
+    return journal.first.id(client.address());
+  }
+
+  private void handleFailure(Item item, RuntimeException failure) {
+    if (failure instanceof ClosedException || Thread.currentThread().isInterrupted()) {
+      throw failure;
+    } else if (!store.isFirst(item)) {
+      // The entry was cancelled, or sent by another program.
+      return;
+    } else if (isTransient(item.entry().chat(), failure)) {
+      listener.delayed(item.entry(), failure);
+      throw failure;
+    }
+    listener.rejected(item.entry(), failure);
+    store.remove(item);
+  }
+
+  private boolean isTransient(Recipient chat, Throwable failure) {
+    if (failure instanceof ApiException refusal) {
+      return !refusal.isFinal()
+          || refusal.code().equals("moved_on")
+          || client.reader().sync.isLostJoin(chat, refusal);
+    }
+    return failure instanceof UnconfirmedException
+        || failure instanceof UnreachableException
+        || failure instanceof UntrustedAnswerException
+        || failure instanceof StorageException
+        || failure instanceof MissingKeysException
+        || failure instanceof NoEncryptionException;
+  }
+
+  /** See {@link Outbox#cancel}. */
+  List<Outbox.Entry> cancel(Recipient chat) {
+    List<Outbox.Entry> removed = store.removeUnsigned(chat);
+    removed.forEach(entry -> uploads.getOrDefault(entry.id(), List.of()).forEach(client::cancel));
+    return removed;
+  }
+}

@@ -1,0 +1,159 @@
+package dev.parley.client.histories;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Answer;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatEvent;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Follows a client's events as a long-running program would: after each connection, and when its
+ * chats change, it fetches their messages and lists them again. Thread-safe.
+ */
+final class ChatWatcher {
+
+  private static final int MAX_CHATS = 500;
+  private static final long RETRY_MS = 15_000;
+
+  private final ChatClient client;
+  private final ParleyClient plain;
+  private final Consumer<JsonObject> stateListener;
+  private final Consumer<Throwable> failureListener;
+
+  private List<Conversation> chats = List.of();
+  private String connection = "connecting";
+  private boolean isFetching;
+  private boolean isOutdated;
+
+  /** Counts the listings, so that a slow one does not replace a later one. */
+  private final AtomicInteger listings = new AtomicInteger();
+
+  private int shownListing;
+
+  ChatWatcher(
+      ChatClient client, Consumer<JsonObject> stateListener, Consumer<Throwable> failureListener) {
+    this.client = client;
+    this.plain = client.encrypted().plain();
+    this.stateListener = stateListener;
+    this.failureListener = failureListener;
+  }
+
+  void start() {
+    client.events().exceptionHandler(this::ended).handler(this::handle);
+  }
+
+  private synchronized void ended(Throwable failure) {
+    connection = ApiException.hasCode(failure, "not_invited") ? "not_invited" : "offline";
+    publish();
+    failureListener.accept(failure);
+  }
+
+  private synchronized void handle(ChatEvent event) {
+    if (event instanceof ChatEvent.Received it && !isListed(it.message().chat())) {
+      refresh();
+    } else if (event instanceof ChatEvent.Failed it) {
+      failureListener.accept(it.cause());
+    } else if (event instanceof ChatEvent.Other it) {
+      handle(it.event());
+    }
+  }
+
+  private void handle(LiveEvent event) {
+    if (event instanceof LiveEvent.Ready || event instanceof LiveEvent.Interrupted) {
+      connection = event instanceof LiveEvent.Ready ? "live" : "offline";
+      refresh();
+    } else if (event instanceof LiveEvent.GroupChange) {
+      refresh();
+    } else if (event instanceof LiveEvent.Rejected it) {
+      failureListener.accept(new AssertionError("rejected an event: " + it.reason()));
+    }
+  }
+
+  private boolean isListed(Recipient chat) {
+    return chats.stream().anyMatch(one -> one.recipient().equals(chat));
+  }
+
+  /** Returns a chat of the latest listing. */
+  synchronized Optional<Recipient> find(Hash chat) {
+    return chats.stream()
+        .filter(one -> one.chat().equals(chat))
+        .map(Conversation::recipient)
+        .findFirst();
+  }
+
+  synchronized void refresh() {
+    isOutdated = isFetching;
+    if (!isFetching) {
+      isFetching = true;
+      Future<?> fetched =
+          connection.equals("live")
+              ? client.network().joinDue().transform(joined -> client.fetchAll())
+              : Future.succeededFuture();
+      fetched
+          .transform(done -> list())
+          .onComplete(
+              listed ->
+                  refreshed(fetched.failed() || listed.failed() || listed.result().isLocal()));
+    }
+    publish();
+  }
+
+  private synchronized void refreshed(boolean hasFailed) {
+    isFetching = false;
+    if (isOutdated) {
+      refresh();
+    } else if (hasFailed && connection.equals("live")) {
+      plain.requests().pause(RETRY_MS).onSuccess(paused -> refresh());
+    }
+    publish();
+  }
+
+  /** Stops the retries, since the client is closed. */
+  synchronized void stop() {
+    connection = "offline";
+  }
+
+  Future<Answer<ConversationPage>> list() {
+    int listing = listings.incrementAndGet();
+    return client
+        .conversations(MAX_CHATS, null)
+        .onSuccess(answer -> listed(listing, answer.page()))
+        .onFailure(failureListener::accept);
+  }
+
+  private synchronized void listed(int listing, ConversationPage page) {
+    if (listing > shownListing) {
+      shownListing = listing;
+      chats = page.conversations();
+      publish();
+    }
+  }
+
+  private void publish() {
+    JsonObject rows = new JsonObject();
+    chats.forEach(chat -> rows.put(chat.chat().toHex(), PageJson.row(chat)));
+    JsonArray problems =
+        connection.equals("not_invited")
+            ? JsonArray.of(JsonObject.of("code", "not_invited", "removed", true))
+            : JsonArray.of();
+    stateListener.accept(
+        new JsonObject()
+            .put("connection", connection)
+            .put("nodeUrl", plain.requests().nodes().current().toString())
+            .put("isFetching", isFetching)
+            .put("problems", problems)
+            .put("rows", rows));
+  }
+}
