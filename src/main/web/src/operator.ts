@@ -8,8 +8,6 @@ export interface Operator {
   refresh(): Promise<void>;
   /** Makes the user the operator, with the code that the node prints in its terminal. */
   enterCode(code: string): Promise<void>;
-  /** Finds out which records only one of the two nodes has. */
-  compare(peer: string): Promise<Comparison>;
   addBootstrap(address: string): Promise<void>;
   removeBootstrap(peer: string): Promise<void>;
   block(peer: string): Promise<void>;
@@ -133,29 +131,4 @@ export interface StoreCheck {
   readonly tables: number;
   readonly read: number;
   readonly damaged: readonly string[];
-}
-
-export type Domain = 'message' | 'member' | 'identity' | 'read' | 'file';
-
-export interface Comparison {
-  readonly equal: boolean;
-  readonly from: Time;
-  readonly to: Time;
-  readonly domains: readonly {
-    readonly domain: Domain;
-    readonly here: number;
-    readonly there: number;
-    readonly days: readonly { readonly day: string; readonly here: number; readonly there: number }[];
-  }[];
-  readonly records: readonly Difference[];
-  /** Whether `records` lists all differences. */
-  readonly complete: boolean;
-}
-
-export interface Difference {
-  readonly domain: Domain;
-  readonly id: string;
-  readonly time: Time;
-  /** `null`: both nodes have the record, but their copies differ. */
-  readonly missing: 'here' | 'there' | null;
 }

@@ -210,35 +210,6 @@ export function operatorOf(
       if (code !== 'k7qm 2xhd 94tb') throw new Refusal({ code: 'refused', reason: 'wrong_code', detail: 'wrong' });
       view.value = { access: 'operator', state: well(Date.now()) };
     },
-    compare: async id => {
-      calls.push(`compare ${id}`);
-      const now = Date.now();
-      return {
-        equal: false,
-        from: now - 30 * DAY,
-        to: now - 10 * SECOND,
-        domains: [
-          {
-            domain: 'message',
-            here: 120_345,
-            there: 120_225,
-            days: [{ day: '2026-12-16', here: 5_000, there: 4_880 }],
-          },
-          { domain: 'member', here: 210, there: 210, days: [] },
-          { domain: 'identity', here: 84, there: 84, days: [] },
-          { domain: 'read', here: 960, there: 960, days: [] },
-        ],
-        records: [
-          {
-            domain: 'message',
-            id: '8fa3b29328c56d9b34d4863988a92d3b3d11687d6d893436821eb2af8350fcb4',
-            time: now - HOUR,
-            missing: 'there',
-          },
-        ],
-        complete: false,
-      };
-    },
     addBootstrap: async address => {
       if (!address.includes('/p2p/'))
         throw new Refusal({

@@ -48,7 +48,7 @@ test('an admin gets the operator’s cards too, an operator only those, and a me
     await expect(card(page, 'Nodes')).toHaveCount(1);
     await press('Cloud')(page);
     await press('Connection and sync')(page);
-    await page.getByRole('button', { name: 'Compare records' }).waitFor();
+    await page.getByRole('button', { name: 'Block node' }).waitFor();
     await inNetwork()(page);
     await page.getByRole('heading', { name: 'Server status' }).waitFor();
     for (const name of ['People', 'Settings', 'Let other nodes join']) await expect(card(page, name)).toHaveCount(0);

@@ -73,14 +73,12 @@ test('an operator can inspect and block a lagging peer with the keyboard alone',
     await button(page, /Missing 120 records.*Clock is .4 minutes. slow.*Behind/).press('Enter');
     const details = sheet(page, /^192\.0\.2\.9$/);
     await details.getByText('Ask its operator to set the clock.').waitFor();
-    await button(details, 'Compare records').press('Enter');
-    await details.getByRole('status').getByText('The nodes have different records').waitFor();
     await button(details, 'Block node').press('Enter');
     await sheet(page, /^Block/)
       .getByRole('button', { name: 'Block', disabled: false })
       .press('Enter');
     await page.getByText('Node blocked').waitFor();
-    await expect.poll(() => calls(page)).toStrictEqual(['compare ID', 'block ID']);
+    await expect.poll(() => calls(page)).toStrictEqual(['block ID']);
     await hasFocus(button(page, /^This node/));
     await page.keyboard.press('Escape');
     await page.locator('.layout').waitFor();

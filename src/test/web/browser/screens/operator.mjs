@@ -1,4 +1,4 @@
-import { dialog, press, see, steps } from './steps.mjs';
+import { dialog, press, steps } from './steps.mjs';
 
 /** Shows a state of node-state.ts, or one of the kinds of access without a state. */
 export const node =
@@ -16,7 +16,6 @@ export const node =
   };
 
 const sheet = (...buttons) => steps(node('troubled'), ...buttons.map(press), dialog);
-const differences = page => page.getByText('Differences', { exact: true }).click();
 const qr = page => page.locator('.qr').waitFor();
 
 export default [
@@ -27,7 +26,7 @@ export default [
   ['node does not respond', node('well', { silentSince: Date.now() })],
   ['wrong clock', node('unknown', { clockAheadMs: 240_000 })],
   ['this node', sheet(/^This node/)],
-  ['another node', steps(sheet(/Behind/, 'Compare records'), differences, see('There are more'))],
+  ['another node', sheet(/Behind/)],
   ['block a node', sheet(/Behind/, 'Block node')],
   ['block a user', sheet(/^Block: 0xd6fa/)],
   ['add a node', sheet('Add a node')],

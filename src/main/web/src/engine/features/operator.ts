@@ -1,9 +1,9 @@
 /** The node's state and controls, for its operators. */
 import { type Signal, signal } from '@preact/signals';
 import { type Address, Refusal } from '../../model';
-import type { Authors, Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
+import type { Authors, LogLevel, NodeState, Operator, View } from '../../operator';
 import { reportIfUnexpected } from '../base/errors';
-import { Api, ApiError, hasCode, jsonOf } from '../sync/node/api';
+import { Api, ApiError, hasCode } from '../sync/node/api';
 import { problemOf } from '../sync/node/problems';
 
 const LARGEST_AUTHORS = 10;
@@ -33,10 +33,6 @@ export class NodeOperator implements Operator {
 
   enterCode(code: string): Promise<void> {
     return this.change('POST', '/operator/code', { code });
-  }
-
-  compare(peer_id: string): Promise<Comparison> {
-    return this.ask('POST', '/operator/comparison', { peer_id }).then(response => jsonOf(response));
   }
 
   addBootstrap(address: string): Promise<void> {

@@ -1,17 +1,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Comparison, NodeState, Peer } from '../../operator';
-import { Button } from '../components/button';
+import type { NodeState, Peer } from '../../operator';
 import { Confirm } from '../components/confirm';
 import { Icon } from '../components/icon';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
 import { showToast } from '../components/toast';
-import { ErrorMessage, useAction } from '../shared/action';
 import { exact } from '../shared/time';
 import { CopyRow, type NodeSheetProps } from './board';
-import { ComparisonResult } from './comparison';
 import { milliseconds, moment } from './figures';
 import { NodeFlag, nodeNames } from './node-name';
 import { clockError, explain, type Status, statusOf } from './peer-state';
@@ -28,9 +25,7 @@ export function StatusLabel({ status: { icon, tone, label } }: { status: Omit<St
 
 /** The details of a peer: an explanation of its state, and the available actions. */
 export function PeerDetails({ controls, state, peer, onClose }: NodeSheetProps & { peer: Peer }): JSX.Element {
-  const [found, setFound] = useState<Comparison | null>(null);
   const [blocking, setBlocking] = useState(false);
-  const { busy, problem, run } = useAction();
   const id = peer.peer_id;
   const name = nodeNames(state)(id);
   const status = statusOf(peer, state);
@@ -50,13 +45,6 @@ export function PeerDetails({ controls, state, peer, onClose }: NodeSheetProps &
       >
         <p>{explain(peer, state).join(' ')}</p>
         {clock && <Strip icon="clock">{clock}</Strip>}
-        {peer.lost === null && (
-          <Button look="main" onClick={() => void run(async () => setFound(await controls.compare(id)))}>
-            {t(busy ? 'compare.busy' : 'compare.start')}
-          </Button>
-        )}
-        <ErrorMessage of={problem} describe={describeRefusal} />
-        <ComparisonResult found={found} />
         <Facts peer={peer} />
         {status.kind !== 'blocked' && (
           <Card>

@@ -2,7 +2,7 @@ import type { Problem } from '../../model';
 import { describeProblem } from '../shared/descriptions';
 import { t } from './texts';
 
-const REASONS = ['wrong_code', 'exists', 'peer_failed', 'not_found', 'in_settings'] as const;
+const REASONS = ['wrong_code', 'exists', 'not_found', 'in_settings'] as const;
 
 /** Why the node refused a request: translated if the reason is known, otherwise in the node's own words. */
 export function describeRefusal(problem: Problem): string {

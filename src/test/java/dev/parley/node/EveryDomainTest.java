@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What must hold for every kind of record, also for one that is added later. */
 class EveryDomainTest {
@@ -78,14 +76,6 @@ class EveryDomainTest {
     try (Store store = Store.open(options, () -> Instant.ofEpochMilli(nowMs))) {
       assertThat(store.reads().stats().records()).isEqualTo(Collections.nCopies(DOMAINS, 1L));
     }
-  }
-
-  /** The compiler does not see these files. */
-  @ParameterizedTest
-  @EnumSource(Domain.class)
-  void the_operator_page_has_a_name_for_every_kind(Domain domain) throws IOException {
-    assertThat(Files.readString(Path.of("src/main/web/src/texts/en.json")))
-        .contains("\"operator.domain." + domain.kind() + "\"");
   }
 
   @Test

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 
-/** {@code parley verify}: checks a data directory, two running nodes, or a node's web client. */
+/** {@code parley verify}: checks a data directory, or compares two running nodes. */
 public final class VerifyCommand extends Command implements Callable<Integer> {
 
   private static final int DISAGREES = 1;
@@ -32,8 +32,6 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
       option("--node", "URL", URI.class, "The URL of a running node.");
   private final Argument<URI> against =
       option("--against", "URL", URI.class, "The URL of the other node.");
-  private final Argument<URI> client =
-      option("--client", "URL", URI.class, "The URL of a node whose web client to compare.");
   private final Argument<Boolean> json = jsonLinesFlag();
 
   public VerifyCommand() {
@@ -42,30 +40,25 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
         "The node may be running; later changes are ignored.",
         "With --node and --against, compare two running nodes and list each record that differs.",
         "Private nodes compare only for an operator of --node: add --data or --key.",
-        "Open nodes with p2p.allow_peers refuse the comparison.",
-        "With --client, compare the web client that a node serves with that of this program.",
-        "A node may serve another page to others; if you cannot trust it, use `parley web`.");
+        "Open nodes with p2p.allow_peers refuse the comparison.");
   }
 
   @Override
   public Integer call() throws IOException {
     boolean ofNodes = node.get() != null || against.get() != null;
     boolean ofData = operator.data() != null && !ofNodes || signatures.get();
-    if (ofNodes && (node.get() == null || against.get() == null || ofData || client.get() != null)
-        || ofData && client.get() != null
+    if (ofNodes && (node.get() == null || against.get() == null || ofData)
         || !ofNodes && operator.hasUserKey()) {
-      throw wrongUsage("choose one: --data with --signatures, --node with --against, or --client");
+      throw wrongUsage("choose one: --data with --signatures, or --node with --against");
     }
-    boolean agrees = ofNodes || client.get() != null ? compare() : verify();
+    boolean agrees = ofNodes ? compare() : verify();
     out().flush();
     return agrees ? 0 : DISAGREES;
   }
 
   private boolean compare() {
     try {
-      if (client.get() != null) {
-        return ClientComparison.of(client.get(), json.get(), out()::println);
-      }
+
       if (isPrivate(node.get())) {
         return new OperatorComparison(node.get(), against.get())
             .run(operator.require(), json.get(), out()::println);
