@@ -8,7 +8,6 @@ import dev.parley.npm.NodePrograms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
@@ -123,29 +122,20 @@ class DirectIT {
   }
 
   @Test
-  void two_parley_peers_prove_their_addresses_and_send_a_file() throws Exception {
+  void two_parley_peers_prove_their_addresses() throws Exception {
     String alice = Shell.newKey(directory.resolve("a.json"), PASSPHRASE);
     String bob = Shell.newKey(directory.resolve("b.json"), PASSPHRASE);
-    byte[] content = new byte[1_000_000];
-    new java.util.Random(1).nextBytes(content);
-    Files.write(directory.resolve("photo.jpg"), content);
-    try (JarTalker listener = start("listen", "0", "--key", "a.json", "--downloads", "got");
+    try (JarTalker listener = start("listen", "0", "--key", "a.json");
         JarTalker connecter = start("connect", "" + listener.port(), "--key", "b.json")) {
       connecter.type("hi");
       listener.sees("-- The other side has proven that it is " + bob);
       connecter.sees("-- The other side has proven that it is " + alice);
       listener.type("/verify");
       listener.sees("-- If all 40 digits");
-      connecter.type("/send photo.jpg");
-      listener.sees("-- The other side offers photo.jpg (1.0MB)");
-      listener.type("/accept");
-      listener.sees("-- Received got/photo.jpg (1.0MB)");
-      connecter.sees("-- Sent photo.jpg");
       connecter.type("/quit");
       assertThat(connecter.exitCode()).isZero();
       assertThat(listener.exitCode()).isZero();
     }
-    assertThat(Files.readAllBytes(directory.resolve("got/photo.jpg"))).isEqualTo(content);
   }
 
   @Test

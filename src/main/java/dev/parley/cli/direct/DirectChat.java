@@ -179,7 +179,6 @@ final class DirectChat {
   private void end(DirectEnd end) {
     session = null;
     commands.switchTo(null);
-    screen.progress("");
     if (!keep && !ending && !end.orderly()) {
       throw new Failure(end.text());
     }
@@ -194,13 +193,6 @@ final class DirectChat {
   private void show(DirectSession from, DirectEvent event) {
     if (event instanceof DirectEvent.Proven proof) {
       commands.proven(proof.address());
-    }
-    if (event instanceof DirectEvent.Progress progress) {
-      screen.progress(DirectFormat.bar(progress));
-      return;
-    }
-    if (!(event instanceof DirectEvent.Line)) {
-      screen.progress("");
     }
     screen.show(DirectFormat.of(event, from));
   }
@@ -259,6 +251,6 @@ final class DirectChat {
   /** Closes the session after a script's last line was sent, without a goodbye, as in p2p-chat. */
   private void closeSilently() {
     DirectSession current = session;
-    lastSent.eventually(current::withoutFiles).eventually(current::close);
+    lastSent.eventually(current::close);
   }
 }

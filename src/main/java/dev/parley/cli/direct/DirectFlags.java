@@ -7,23 +7,17 @@ import dev.parley.cli.shell.LineConsole;
 import dev.parley.neighbours.direct.DirectOptions;
 import dev.parley.node.HostPort;
 import java.nio.file.Path;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The options of both ends of a direct session. */
 final class DirectFlags {
 
   private static final int PORT = 5555;
   private static final String LOOPBACK = "127.0.0.1";
-  private static final Pattern SIZE = Pattern.compile("(\\d{1,12})([kmgt]?)");
 
   private final Command command;
   private final Argument<String> nick;
   private final Argument<Path> key;
   private final Argument<Path> passphraseFile;
-  private final Argument<Path> downloads;
-  private final Argument<String> maxFile;
   private final Argument<Boolean> plain;
 
   DirectFlags(Command command) {
@@ -45,22 +39,6 @@ final class DirectFlags {
             Path.class,
             "A file whose first line is the passphrase of the key file. Without it,"
                 + " PARLEY_PASSPHRASE is used, or else you are prompted.");
-    downloads =
-        command
-            .option(
-                "--downloads",
-                "DIR",
-                Path.class,
-                "The folder for received files, by default the working directory.")
-            .byDefault(".");
-    maxFile =
-        command
-            .option(
-                "--max-file",
-                "SIZE",
-                String.class,
-                "The largest file that a peer may offer: 500k, 20m, 1g; 0 for none.")
-            .byDefault("1g");
     plain =
         command.flag(
             "--plain", "Plain input and output without a line editor, even on a terminal.");
@@ -90,18 +68,7 @@ final class DirectFlags {
     if (key.get() != null) {
       options = options.withIdentity(new UserKeyFile(command, key, passphraseFile).account().key());
     }
-    long largest = size(maxFile.get());
-    return largest == 0 ? options : options.withDownloads(downloads.get(), largest);
-  }
-
-  private long size(String text) {
-    Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-    if (!matcher.matches()) {
-      throw command.wrongUsage("--max-file must look like 500k, 20m or 1g, not " + text);
-    }
-    String unit = matcher.group(2);
-    int power = unit.isEmpty() ? 0 : 1 + "kmgt".indexOf(unit);
-    return Long.parseLong(matcher.group(1)) << 10 * power;
+    return options;
   }
 
   Nickname nickname() {

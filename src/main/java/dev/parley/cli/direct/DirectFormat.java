@@ -1,19 +1,13 @@
 package dev.parley.cli.direct;
 
 import dev.parley.cli.shell.Printable;
-import dev.parley.cli.shell.ShortNumber;
 import dev.parley.neighbours.direct.DirectEvent;
 import dev.parley.neighbours.direct.DirectEvent.Damaged;
-import dev.parley.neighbours.direct.DirectEvent.FileFailed;
 import dev.parley.neighbours.direct.DirectEvent.Line;
 import dev.parley.neighbours.direct.DirectEvent.Missing;
 import dev.parley.neighbours.direct.DirectEvent.NotProven;
-import dev.parley.neighbours.direct.DirectEvent.Offered;
 import dev.parley.neighbours.direct.DirectEvent.ParleyFound;
-import dev.parley.neighbours.direct.DirectEvent.Progress;
 import dev.parley.neighbours.direct.DirectEvent.Proven;
-import dev.parley.neighbours.direct.DirectEvent.Received;
-import dev.parley.neighbours.direct.DirectEvent.Sent;
 import dev.parley.neighbours.direct.DirectSession;
 import dev.parley.node.HostPort;
 import dev.parley.protocol.Address;
@@ -26,9 +20,6 @@ import java.util.List;
  * peer can't fake it: {@code <} is the peer, {@code --} this program, {@code !!} a warning.
  */
 final class DirectFormat {
-
-  private static final int BAR = 20;
-  private static final int NAME = 24;
 
   private DirectFormat() {}
 
@@ -49,43 +40,7 @@ final class DirectFormat {
     } else if (event instanceof NotProven claimed) {
       return "!! The other side claims to be " + claimed.address() + " and could not prove it";
     }
-    return ofFile(event);
-  }
-
-  private static String ofFile(DirectEvent event) {
-    if (event instanceof Offered offered) {
-      return "-- The other side offers "
-          + Printable.of(offered.name())
-          + " ("
-          + bytes(offered.size())
-          + "): /accept or /refuse";
-    } else if (event instanceof Received received) {
-      return "-- Received " + received.file() + " (" + bytes(received.size()) + ")";
-    } else if (event instanceof Sent sent) {
-      return "-- Sent " + Printable.of(sent.name()) + " (" + bytes(sent.size()) + ")";
-    } else if (event instanceof FileFailed failed) {
-      return "!! "
-          + Printable.of(failed.name())
-          + (failed.incoming() ? " was not received: " : " was not sent: ")
-          + Printable.of(failed.why());
-    }
     throw new IllegalArgumentException("no line: " + event);
-  }
-
-  /** {@code photo.jpg [#####---------------] 25% of 2.3MB}. */
-  static String bar(Progress progress) {
-    long percent = 100 * progress.done() / Math.max(1, progress.size());
-    int filled = (int) (BAR * percent / 100);
-    String name = Printable.of(progress.name());
-    String brief = name.length() > NAME ? name.substring(0, NAME - 1) + "…" : name;
-    return brief
-        + " ["
-        + "#".repeat(filled)
-        + "-".repeat(BAR - filled)
-        + "] "
-        + percent
-        + "% of "
-        + bytes(progress.size());
   }
 
   static List<String> verification(DirectSession session, Address proven) {
@@ -107,9 +62,5 @@ final class DirectFormat {
 
   private static String unreported(int count) {
     return count == 0 ? "" : ", and " + count + " more before it";
-  }
-
-  private static String bytes(long size) {
-    return ShortNumber.number(size) + "B";
   }
 }

@@ -7,24 +7,18 @@ import dev.parley.neighbours.direct.DirectSession;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Handles typed lines in a direct session: commands, and messages to the peer. */
 final class DirectInput {
 
-  static final List<String> NAMES =
-      List.of("/nick", "/verify", "/send", "/accept", "/refuse", "/version", "/help", "/quit");
+  static final List<String> NAMES = List.of("/nick", "/verify", "/version", "/help", "/quit");
 
   private static final String HELP =
       """
       /nick NAME     change your nickname
       /verify        show the safety code and the peer's proven address
-      /send FILE     offer a file
-      /accept        receive the offered file
-      /refuse        decline it, or cancel running transfers
       /version       show the version of this program
       /help          show this help
       /quit          leave
@@ -83,9 +77,6 @@ final class DirectInput {
       case "/version" -> screen.show(notice("parley " + Parley.version()));
       case "/verify" ->
           DirectFormat.verification(present(), proven).forEach(shown -> screen.show(notice(shown)));
-      case "/send" -> offer(file(rest));
-      case "/accept" -> report(present().accept());
-      case "/refuse" -> report(present().refuse());
       default -> {
         return say(line);
       }
@@ -118,26 +109,6 @@ final class DirectInput {
     return session == null
         ? Future.succeededFuture()
         : report(session.send(before.becomes(renamed)));
-  }
-
-  private void offer(Path file) {
-    String name = Printable.of(String.valueOf(file.getFileName()));
-    report(present().offer(file))
-        .onSuccess(
-            offered -> later.accept(notice("Offered " + name + ": the other side may accept it.")));
-  }
-
-  private static Path file(String typed) {
-    if (typed.isEmpty()) {
-      throw new Failure("/send needs a file: /send FILE");
-    }
-    try {
-      return typed.startsWith("~/")
-          ? Path.of(System.getProperty("user.home"), typed.substring(2))
-          : Path.of(typed);
-    } catch (InvalidPathException e) {
-      throw new Failure("not a valid file name: " + typed);
-    }
   }
 
   private DirectSession present() {

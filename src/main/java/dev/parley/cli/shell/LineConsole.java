@@ -73,9 +73,6 @@ public interface LineConsole extends AutoCloseable {
     return LineEditor.open(commands).orElseGet(() -> new Plain(command.terminal(), command.out()));
   }
 
-  /** Shows a progress bar in place of the last one; an empty one removes it. */
-  void progress(String bar);
-
   /** Whether it is an interactive terminal. */
   boolean isInteractive();
 
@@ -124,11 +121,6 @@ public interface LineConsole extends AutoCloseable {
     public void show(String line) {
       out.println(line);
       out.flush();
-    }
-
-    @Override
-    public void progress(String bar) {
-      // A progress bar is useless in a file.
     }
 
     @Override

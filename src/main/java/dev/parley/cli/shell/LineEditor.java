@@ -12,7 +12,6 @@ import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.Widget;
-import org.jline.reader.impl.LineReaderImpl;
 import org.jline.reader.impl.completer.StringsCompleter;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
@@ -25,7 +24,7 @@ final class LineEditor implements LineConsole {
   private static final long CLOSING_MILLIS = 1_000;
 
   private final org.jline.terminal.Terminal terminal;
-  private final LineReaderImpl reader;
+  private final LineReader reader;
   private volatile Thread thread;
   private volatile boolean closed;
 
@@ -36,17 +35,14 @@ final class LineEditor implements LineConsole {
       terminal.setSize(new Size(80, 24));
     }
     this.reader =
-        (LineReaderImpl)
-            LineReaderBuilder.builder()
-                .terminal(terminal)
-                .completer(new StringsCompleter(commands))
-                // Send what was typed: without expanding !history and \escapes.
-                .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
-                .option(LineReader.Option.HISTORY_IGNORE_SPACE, false)
-                .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
-                .build();
-    Widget accept = reader.getBuiltinWidgets().get(LineReader.ACCEPT_LINE);
-    reader.getWidgets().put(LineReader.ACCEPT_LINE, () -> removeProgress(accept));
+        LineReaderBuilder.builder()
+            .terminal(terminal)
+            .completer(new StringsCompleter(commands))
+            // Send what was typed: without expanding !history and \escapes.
+            .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+            .option(LineReader.Option.HISTORY_IGNORE_SPACE, false)
+            .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
+            .build();
     handleCtrlC();
   }
 
@@ -70,12 +66,6 @@ final class LineEditor implements LineConsole {
   /** Removes the empty prompt at the end. */
   private void eraseEmptyPrompt() {
     reader.option(LineReader.Option.ERASE_LINE_ON_FINISH, reader.getBuffer().length() == 0);
-  }
-
-  /** Removes the progress bar before the typed line is accepted. */
-  private boolean removeProgress(Widget accept) {
-    reader.setRightPrompt("");
-    return accept.apply();
   }
 
   /** A line editor on the terminal of this process, if it supports editing. */
@@ -140,17 +130,6 @@ final class LineEditor implements LineConsole {
   @Override
   public void show(String line) {
     reader.printAbove(line);
-  }
-
-  @Override
-  public void progress(String bar) {
-    // JLine interprets per cent signs.
-    reader.setRightPrompt(bar.replace("%", "%%"));
-    try {
-      reader.callWidget(LineReader.REDISPLAY);
-    } catch (IllegalStateException e) {
-      // No line is being edited, so there is nowhere to draw it.
-    }
   }
 
   @Override

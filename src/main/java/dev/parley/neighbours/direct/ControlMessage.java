@@ -1,7 +1,6 @@
 package dev.parley.neighbours.direct;
 
 import dev.parley.base.Malformed;
-import dev.parley.base.Utf8;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import io.vertx.core.buffer.Buffer;
@@ -10,7 +9,7 @@ import io.vertx.core.buffer.Buffer;
 sealed interface ControlMessage {
 
   /** The first control message, sent once the other side is known to be a Parley. */
-  record Hello(boolean takesFiles, long maxFile) implements ControlMessage {}
+  record Hello() implements ControlMessage {}
 
   record Proof(boolean listener, Address address, Signature signature) implements ControlMessage {}
 
@@ -18,53 +17,12 @@ sealed interface ControlMessage {
 
   record Pong(long number) implements ControlMessage {}
 
-  record Offer(int id, long size, String name) implements ControlMessage {}
-
-  record Accept(int id) implements ControlMessage {}
-
-  record Refuse(int id, Reason reason) implements ControlMessage {}
-
-  record Data(int id, byte[] bytes) implements ControlMessage {}
-
-  record End(int id, byte[] sha256) implements ControlMessage {}
-
-  record Received(int id) implements ControlMessage {}
-
-  record Cancel(int id, Reason reason) implements ControlMessage {}
-
   record Goodbye() implements ControlMessage {}
 
   /** A message of a newer version, to be ignored. */
   record Unknown() implements ControlMessage {}
 
-  /** Why a file transfer ended; the ordinal is the code on the wire. */
-  enum Reason {
-    UNSAID("gave no reason"),
-    DECLINED("declined"),
-    TOO_LARGE("takes no files of that size"),
-    BUSY("is busy with another file"),
-    CANNOT_STORE("cannot store it"),
-    STOPPED("stopped it"),
-    CHANGED("found it changed on its way");
-
-    private final String text;
-
-    Reason(String text) {
-      this.text = text;
-    }
-
-    String text() {
-      return text;
-    }
-
-    static Reason of(int code) {
-      return code > 0 && code < values().length ? values()[code] : UNSAID;
-    }
-  }
-
   int VERSION = 1;
-  int MAX_NAME = 255;
-  int HASH_LENGTH = 32;
 
   default byte[] encode() {
     return Encoding.of(this).getBytes();
@@ -86,16 +44,13 @@ sealed interface ControlMessage {
   /** The encoding: a type, fixed fields, then the rest. */
   final class Encoding {
 
-    private static final int ID_END = 1 + Integer.BYTES;
+    private static final int RESERVED_HELLO_BYTES = 9;
 
     private Encoding() {}
 
     private static Buffer of(ControlMessage control) {
-      if (control instanceof Hello hello) {
-        return type(1)
-            .appendByte((byte) VERSION)
-            .appendByte((byte) (hello.takesFiles() ? 1 : 0))
-            .appendLong(hello.maxFile());
+      if (control instanceof Hello) {
+        return type(1).appendByte((byte) VERSION).appendBytes(new byte[RESERVED_HELLO_BYTES]);
       } else if (control instanceof Proof proof) {
         return type(2)
             .appendByte((byte) (proof.listener() ? 0 : 1))
@@ -108,28 +63,6 @@ sealed interface ControlMessage {
       } else if (control instanceof Goodbye) {
         return type(12);
       }
-      return ofFile(control);
-    }
-
-    private static Buffer ofFile(ControlMessage control) {
-      if (control instanceof Offer offer) {
-        return type(5)
-            .appendInt(offer.id())
-            .appendLong(offer.size())
-            .appendBytes(Utf8.encode(offer.name(), "name"));
-      } else if (control instanceof Accept accept) {
-        return type(6).appendInt(accept.id());
-      } else if (control instanceof Refuse refuse) {
-        return type(7).appendInt(refuse.id()).appendByte((byte) refuse.reason().ordinal());
-      } else if (control instanceof Data data) {
-        return type(8).appendInt(data.id()).appendBytes(data.bytes());
-      } else if (control instanceof End end) {
-        return type(9).appendInt(end.id()).appendBytes(end.sha256());
-      } else if (control instanceof Received received) {
-        return type(10).appendInt(received.id());
-      } else if (control instanceof Cancel cancel) {
-        return type(11).appendInt(cancel.id()).appendByte((byte) cancel.reason().ordinal());
-      }
       throw new IllegalArgumentException("not to be sent: " + control);
     }
 
@@ -139,17 +72,10 @@ sealed interface ControlMessage {
 
     private static ControlMessage read(Buffer text) {
       return switch (text.getByte(0)) {
-        case 1 -> new Hello((text.getByte(2) & 1) == 1, size(text, 3));
+        case 1 -> new Hello();
         case 2 -> proof(text);
         case 3 -> new Ping(text.getLong(1));
         case 4 -> new Pong(text.getLong(1));
-        case 5 -> offer(text);
-        case 6 -> new Accept(text.getInt(1));
-        case 7 -> new Refuse(text.getInt(1), Reason.of(text.getByte(ID_END)));
-        case 8 -> new Data(text.getInt(1), text.getBytes(ID_END, text.length()));
-        case 9 -> new End(text.getInt(1), text.getBytes(ID_END, ID_END + HASH_LENGTH));
-        case 10 -> new Received(text.getInt(1));
-        case 11 -> new Cancel(text.getInt(1), Reason.of(text.getByte(ID_END)));
         case 12 -> new Goodbye();
         default -> new Unknown();
       };
@@ -161,25 +87,6 @@ sealed interface ControlMessage {
           text.getByte(1) == 0,
           Address.of(text.getBytes(2, addressEnd)),
           Signature.of(text.getBytes(addressEnd, addressEnd + Signature.LENGTH)));
-    }
-
-    private static Offer offer(Buffer text) {
-      byte[] all = text.getBytes();
-      int nameAt = ID_END + Long.BYTES;
-      int length = all.length - nameAt;
-      if (length < 1 || length > MAX_NAME) {
-        throw new Malformed("name", "must be 1 to " + MAX_NAME + " bytes");
-      }
-      return new Offer(
-          text.getInt(1), size(text, ID_END), Utf8.decode(all, nameAt, length, "name"));
-    }
-
-    private static long size(Buffer text, int at) {
-      long size = text.getLong(at);
-      if (size < 0) {
-        throw new Malformed("size", "must not be negative");
-      }
-      return size;
     }
   }
 }

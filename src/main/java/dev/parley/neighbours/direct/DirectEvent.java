@@ -1,11 +1,10 @@
 package dev.parley.neighbours.direct;
 
 import dev.parley.protocol.Address;
-import java.nio.file.Path;
 
 /**
  * The events of a session. Texts and names come from the other side: remove control characters
- * before showing them on a terminal. File names are already safe.
+ * before showing them on a terminal.
  */
 public sealed interface DirectEvent {
 
@@ -22,7 +21,7 @@ public sealed interface DirectEvent {
   /** Frames of the other side that didn't arrive. */
   record Missing(long frames) implements DirectEvent {}
 
-  /** The other side is a Parley: it supports files, address proofs and the safety code. */
+  /** The other side is a Parley: it supports address proofs and the safety code. */
   record ParleyFound() implements DirectEvent {}
 
   /** The other side has proven that it holds an address. */
@@ -30,19 +29,4 @@ public sealed interface DirectEvent {
 
   /** The other side claimed an address and could not prove it. */
   record NotProven(Address address) implements DirectEvent {}
-
-  /** The other side offers a file, which waits for {@code accept} or {@code refuse}. */
-  record Offered(String name, long size) implements DirectEvent {}
-
-  /** Progress of a file, after each per cent. */
-  record Progress(boolean incoming, String name, long done, long size) implements DirectEvent {}
-
-  /** A file was received and verified; no existing file was replaced. */
-  record Received(Path file, long size) implements DirectEvent {}
-
-  /** The other side has the whole file. */
-  record Sent(String name, long size) implements DirectEvent {}
-
-  /** A file transfer has failed. */
-  record FileFailed(boolean incoming, String name, String why) implements DirectEvent {}
 }

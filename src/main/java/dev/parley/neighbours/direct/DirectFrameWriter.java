@@ -59,12 +59,4 @@ final class DirectFrameWriter {
   boolean isFull() {
     return socket.writeQueueFull();
   }
-
-  void whenDrained(Runnable action) {
-    socket.drainHandler(
-        drained -> {
-          socket.drainHandler(null);
-          action.run();
-        });
-  }
 }

@@ -5,7 +5,7 @@ import dev.parley.neighbours.direct.ControlMessage.Hello;
 import dev.parley.neighbours.direct.ControlMessage.Proof;
 import java.util.Optional;
 
-/** The greeting of two Parleys: exchanges options and address proofs. */
+/** The greeting of two Parleys: exchanges address proofs. */
 final class DirectHello {
 
   private final DirectSession session;
@@ -22,8 +22,8 @@ final class DirectHello {
     this.theirs = theirs;
   }
 
-  void begin(Hello hello) {
-    session.control(hello);
+  void begin() {
+    session.control(new Hello());
     identity.ifPresent(
         key -> session.vertx().executeBlocking(() -> own.by(key)).onSuccess(session::control));
   }

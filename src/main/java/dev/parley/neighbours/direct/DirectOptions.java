@@ -1,7 +1,6 @@
 package dev.parley.neighbours.direct;
 
 import dev.parley.crypto.SigningKey;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,25 +8,12 @@ import java.util.Optional;
  * Options of a session.
  *
  * @param identity a key whose address is proven to the other side, if that is a Parley
- * @param downloads if absent, files are refused
  */
-public record DirectOptions(
-    Optional<SigningKey> identity,
-    Optional<Downloads> downloads,
-    Deadlines deadlines,
-    Limits limits) {
+public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, Limits limits) {
 
-  /** No address and no files. */
+  /** Proves no address. */
   public static final DirectOptions DEFAULT =
-      new DirectOptions(Optional.empty(), Optional.empty(), Deadlines.DEFAULT, Limits.DEFAULT);
-
-  /**
-   * Files from the other side.
-   *
-   * @param directory where accepted ones go
-   * @param maxFile bytes of one that may be offered
-   */
-  public record Downloads(Path directory, long maxFile) {}
+      new DirectOptions(Optional.empty(), Deadlines.DEFAULT, Limits.DEFAULT);
 
   /**
    * Timeouts for the other side.
@@ -59,15 +45,10 @@ public record DirectOptions(
   }
 
   public DirectOptions withIdentity(SigningKey key) {
-    return new DirectOptions(Optional.of(key), downloads, deadlines, limits);
-  }
-
-  public DirectOptions withDownloads(Path directory, long maxFile) {
-    Downloads files = new Downloads(directory, maxFile);
-    return new DirectOptions(identity, Optional.of(files), deadlines, limits);
+    return new DirectOptions(Optional.of(key), deadlines, limits);
   }
 
   public DirectOptions withLimits(Limits limits) {
-    return new DirectOptions(identity, downloads, deadlines, limits);
+    return new DirectOptions(identity, deadlines, limits);
   }
 }

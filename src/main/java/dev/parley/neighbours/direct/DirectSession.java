@@ -3,7 +3,6 @@ package dev.parley.neighbours.direct;
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Channels;
 import dev.parley.neighbours.direct.ControlMessage.Goodbye;
-import dev.parley.neighbours.direct.ControlMessage.Hello;
 import dev.parley.neighbours.direct.ControlMessage.Ping;
 import dev.parley.neighbours.direct.ControlMessage.Pong;
 import dev.parley.neighbours.direct.ControlMessage.Proof;
@@ -19,7 +18,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
@@ -45,13 +43,11 @@ public final class DirectSession {
   private final DirectHello hello;
   private final String safetyCode;
   private final Promise<DirectEnd> closed = Promise.promise();
-  private final FileExchange files;
   private final IdleWatchdog watchdog;
   private final long watching;
 
   private Handler<DirectEvent> handler;
-  private boolean pausedByUser;
-  private boolean pausedByDisk;
+  private boolean paused;
   private boolean reading;
   private int damaged;
   private int unreported;
@@ -84,7 +80,6 @@ public final class DirectSession {
             new AddressProof(listener, own, theirs),
             new AddressProof(!listener, theirs, own));
     safetyCode = SafetyCode.of(box, own, theirs);
-    files = new FileExchange(this, options, listener);
     watchdog = new IdleWatchdog(options.deadlines(), System.nanoTime());
     watching = vertx.setPeriodic(checkInterval(options.deadlines()), id -> checkTimeouts());
     socket.handler(this::arrived);
@@ -109,35 +104,15 @@ public final class DirectSession {
     return onContext(() -> writer.write(NonceSequence.TEXT, text));
   }
 
-  /** Offers a file to a Parley; events report its progress. */
-  public Future<Void> offer(Path file) {
-    return onContext(() -> files.offer(file));
-  }
-
-  /** Accepts the offered file. */
-  public Future<Void> accept() {
-    return onContext(files::accept);
-  }
-
-  /** Refuses the offered file, or cancels running transfers. */
-  public Future<Void> refuse() {
-    return onContext(files::refuse);
-  }
-
-  /** Completes when no transfer is left. */
-  public Future<Void> withoutFiles() {
-    return onContext(files::idle);
-  }
-
   /** Stops the events; backpressure then stops the other side. */
   public void pause() {
-    onContext(() -> hold(() -> pausedByUser = true));
+    onContext(this::pauseReading);
   }
 
   public void resume() {
     onContext(
         () -> {
-          pausedByUser = false;
+          paused = false;
           return resumeReading();
         });
   }
@@ -173,7 +148,6 @@ public final class DirectSession {
     if (line != null) {
       writer.write(NonceSequence.TEXT, line.getBytes(StandardCharsets.UTF_8));
     }
-    files.abandon();
     control(new Goodbye());
     writer.end();
     // A timeout, in case the other side doesn't read.
@@ -241,11 +215,11 @@ public final class DirectSession {
   }
 
   private boolean isOpen() {
-    return handler != null && !pausedByUser && !pausedByDisk && !closed.future().isComplete();
+    return handler != null && !paused && !closed.future().isComplete();
   }
 
-  private Future<Void> hold(Runnable pausing) {
-    pausing.run();
+  private Future<Void> pauseReading() {
+    paused = true;
     socket.pause();
     watchdog.read(false, false, System.nanoTime());
     return Future.succeededFuture();
@@ -272,7 +246,7 @@ public final class DirectSession {
     watchdog.touch(System.nanoTime());
     if (classifier.isMarked() && watchdog.begin()) {
       emit(new DirectEvent.ParleyFound());
-      hello.begin(new Hello(files.acceptsFiles(), files.limit()));
+      hello.begin();
     }
     if (finding.missing() > 0) {
       emit(new DirectEvent.Missing(finding.missing()));
@@ -307,15 +281,13 @@ public final class DirectSession {
     }
     if (control instanceof Ping ping) {
       // Pings of a slow reader aren't answered.
-      if (!isFull()) {
+      if (!writer.isFull()) {
         control(new Pong(ping.number()));
       }
     } else if (control instanceof Proof proof) {
       hello.check(proof);
     } else if (control instanceof Goodbye) {
       farewell = true;
-    } else {
-      files.handleControl(control);
     }
   }
 
@@ -324,27 +296,6 @@ public final class DirectSession {
     return classifier.isMarked()
         ? writer.write(NonceSequence.CONTROL, control.encode())
         : Future.failedFuture(new DirectException("the other side is not Parley"));
-  }
-
-  boolean isPeerParley() {
-    return classifier.isMarked();
-  }
-
-  boolean isFull() {
-    return writer.isFull();
-  }
-
-  void whenDrained(Runnable action) {
-    writer.whenDrained(action);
-  }
-
-  void waitForDisk(boolean waiting) {
-    if (waiting) {
-      hold(() -> pausedByDisk = true);
-    } else if (pausedByDisk) {
-      pausedByDisk = false;
-      resumeReading();
-    }
   }
 
   void emit(DirectEvent event) {
@@ -386,7 +337,6 @@ public final class DirectSession {
 
   private void finish(DirectEnd end) {
     if (!closed.future().isComplete()) {
-      files.abandon();
       vertx.cancelTimer(watching);
       writer.end();
       closed.complete(end);

@@ -11,17 +11,12 @@ import dev.parley.node.HostPort;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectChatTest {
-
-  @TempDir private Path directory;
 
   @Test
   void typed_lines_are_sent_in_the_format_of_p2p_chat() throws Exception {
@@ -58,16 +53,13 @@ class DirectChatTest {
         running.type(line);
       }
       running.type("/verify");
-      running.type("/send pom.xml");
-      running.type("/accept");
+
       running.type("after all");
       assertThat(peer.hear()).isEqualTo("friend> after all");
       running.sees(
           "!! there is no /quitnow; /help lists the commands, and // sends a line that begins with a slash");
-      running.sees("!! no file is offered");
       running.sees(Pattern.compile("-- Safety code: (\\d{5} ){7}\\d{5}"));
       running.sees(Pattern.compile("-- parley .*"));
-      assertThat(running.lines()).anyMatch(line -> line.contains("p2p-chat takes no files"));
     }
   }
 
@@ -138,22 +130,16 @@ class DirectChatTest {
   }
 
   @Test
-  void two_parley_peers_compare_codes_and_send_a_file() throws Exception {
-    Path downloads = directory.resolve("downloads");
-    Path file = Files.writeString(directory.resolve("a.txt"), "content");
-    try (Running alice =
-            DirectConversation.listening("--nick", "alice", "--downloads", downloads.toString());
+  void two_parley_peers_compare_codes() throws Exception {
+
+    try (Running alice = DirectConversation.listening("--nick", "alice");
         Running bob = DirectConversation.connecting(alice.port(), "--nick", "bob")) {
       bob.type("hi");
       alice.sees("< bob> hi");
       alice.type("hi");
       bob.sees("< alice> hi");
       assertThat(code(alice)).isEqualTo(code(bob));
-      bob.type("/send " + file);
-      alice.sees("-- The other side offers a.txt (7B): /accept or /refuse");
-      alice.type("/accept");
-      alice.sees("-- Received " + downloads.resolve("a.txt") + " (7B)");
-      bob.sees("-- Sent a.txt (7B)");
+
       bob.type("/quit");
       alice.sees("< !bob left the chat");
       assertThat(alice.result().code()).isZero();
@@ -176,7 +162,6 @@ class DirectChatTest {
         "connect",
         "connect http://x",
         "listen --once --keep",
-        "listen 0 --max-file lots",
         "listen 0 --nick ",
         "connect 1 --nick a\tb"
       })

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.crypto.SigningKey;
-import dev.parley.neighbours.direct.ControlMessage.Reason;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
@@ -18,18 +17,10 @@ class ControlMessageTest {
 
   static Stream<ControlMessage> controls() {
     return Stream.of(
-        new ControlMessage.Hello(true, 1L << 40),
-        new ControlMessage.Hello(false, 0),
+        new ControlMessage.Hello(),
         new AddressProof(true, new byte[32], new byte[32]).by(SigningKey.random()),
         new ControlMessage.Ping(-1),
         new ControlMessage.Pong(7),
-        new ControlMessage.Offer(3, Long.MAX_VALUE, "Grüße.txt"),
-        new ControlMessage.Accept(-2),
-        new ControlMessage.Refuse(4, Reason.TOO_LARGE),
-        new ControlMessage.Data(5, new byte[] {1, 2}),
-        new ControlMessage.End(6, new byte[32]),
-        new ControlMessage.Received(8),
-        new ControlMessage.Cancel(9, Reason.CHANGED),
         new ControlMessage.Goodbye());
   }
 
@@ -51,12 +42,10 @@ class ControlMessageTest {
   @Test
   void the_layout_is_the_documented_one() {
     HexFormat hex = HexFormat.of();
-    assertThat(hex.formatHex(new ControlMessage.Hello(true, 258).encode()))
-        .isEqualTo("01" + "01" + "01" + "0000000000000102");
-    assertThat(hex.formatHex(new ControlMessage.Offer(2, 3, "a").encode()))
-        .isEqualTo("05" + "00000002" + "0000000000000003" + "61");
-    assertThat(hex.formatHex(new ControlMessage.Refuse(2, Reason.BUSY).encode()))
-        .isEqualTo("07" + "00000002" + "03");
+    assertThat(hex.formatHex(new ControlMessage.Hello().encode()))
+        .isEqualTo("01" + "01" + "00".repeat(9));
+    assertThat(hex.formatHex(new ControlMessage.Ping(258).encode()))
+        .isEqualTo("03" + "0000000000000102");
   }
 
   @Test

@@ -207,7 +207,7 @@ class DirectSessionTest {
       for (String line : List.of("a", "b", "c")) {
         assertThat(Wait.next(heard)).isEqualTo(new DirectEvent.Line(line));
         // Behind whatever the session would still do of itself.
-        await(begun.get().withoutFiles());
+        await(begun.get().send("barrier"));
         assertThat(heard).isEmpty();
         begun.get().resume();
       }
@@ -220,9 +220,7 @@ class DirectSessionTest {
       Side side = meeting.side();
       peer.say("friend> hi");
       side.hears("friend> hi");
-      assertThat(failure(side.session().offer(java.nio.file.Path.of("pom.xml"))))
-          .isInstanceOf(DirectException.class)
-          .hasMessageContaining("p2p-chat takes no files");
+
       side.session().send("friend> bye");
       side.session().leave("!friend left the chat");
       List<String> heard = new ArrayList<>(List.of(peer.hear(), peer.hear()));

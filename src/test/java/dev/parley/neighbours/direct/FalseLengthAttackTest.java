@@ -76,7 +76,7 @@ class FalseLengthAttackTest {
     try (Meeting meeting = new Meeting(DirectOptions.DEFAULT);
         RawPeer attacker = meeting.peer()) {
       Side side = meeting.side();
-      byte[][] senseless = {{}, {1}, {2, 0, 1}, {3, 1}, {5, 0, 0, 0, 0}, {9, 0, 0, 0, 0, 1}};
+      byte[][] senseless = {{}, {2, 0, 1}, {3, 1}, {4, 0, 0}};
       for (int i = 0; i < 101; i++) {
         attacker.write(attacker.marked(NonceSequence.CONTROL, senseless[i % senseless.length]));
       }

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
@@ -13,12 +14,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class Meeting implements AutoCloseable {
 
   /** One side of a session. */
-  record Side(DirectSession session, BlockingQueue<DirectEvent> events) {
+  record Side(DirectSession session, Context context, BlockingQueue<DirectEvent> events) {
 
     static Side of(DirectSession session) {
       BlockingQueue<DirectEvent> events = new LinkedBlockingQueue<>();
       session.handler(events::add);
-      return new Side(session, events);
+      return new Side(session, session.vertx().getOrCreateContext(), events);
     }
 
     DirectEvent next() throws InterruptedException {

@@ -1,6 +1,6 @@
 package dev.parley.neighbours.direct;
 
-import static dev.parley.Wait.failure;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
@@ -9,7 +9,6 @@ import dev.parley.neighbours.direct.DirectEvent.NotProven;
 import dev.parley.neighbours.direct.DirectEvent.Proven;
 import dev.parley.neighbours.direct.Meeting.Side;
 import dev.parley.protocol.Address;
-import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,12 +81,10 @@ class StolenProofAttackTest {
       AddressProof proof = new AddressProof(false, peer.own, peer.theirs);
       peer.control(proof.by(key));
       peer.control(proof.by(SigningKey.random()));
-      peer.control(new ControlMessage.Hello(true, 1));
       peer.sayMarked("bob> it is me");
       assertThat(side.next(Proven.class).address()).isEqualTo(key.address());
-      // Done by the same workers in order, so a second check would be through.
-      assertThat(failure(side.session().offer(Path.of("none"))))
-          .isInstanceOf(DirectException.class);
+      // A context runs blocking tasks in order, so a second check would be done before this one.
+      await(side.context().executeBlocking(() -> null));
       assertThat(side.events()).noneMatch(Proven.class::isInstance);
       assertThat(side.events()).noneMatch(NotProven.class::isInstance);
     }
