@@ -5,7 +5,6 @@ import static dev.parley.protocol.Access.OPEN;
 import static dev.parley.protocol.Access.PRIVATE;
 
 import dev.parley.node.http.HttpOptions;
-import dev.parley.node.store.db.Durability;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.Set;
@@ -30,9 +29,7 @@ public record IgnoredSettings(List<String> names, Set<Access> at, String advice)
     if (options.backup().directory() == null) {
       settings.ignore("it makes no backups until backup.directory is set", "backup.");
     }
-    if (options.store().durability() == Durability.NEVER) {
-      settings.ignore("store.durability is \"never\"", "store.flush_interval");
-    }
+
     // The processes of a cluster may share their settings, whatever their roles are.
     if (!inCluster) {
       settings.ignore("set cluster.enabled = true to join a cluster", "cluster.");

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a node: built-in defaults, then a TOML file, then {@code PARLEY_…} variables,
@@ -65,6 +68,24 @@ public record NodeConfig(
 
   /** The tables that configure the whole process, which an embedded node leaves alone. */
   private static final List<String> PROCESS_TABLES = List.of("log", "cluster");
+
+  private static final List<String> REMOVED =
+      List.of(
+          "http.max_in_flight",
+          "http.request_timeout",
+          "http.limits.address_burst",
+          "http.limits.ip_burst",
+          "http.limits.address_streams",
+          "http.limits.ip_streams",
+          "p2p.connections",
+          "p2p.shared_networks",
+          "store.flush_interval",
+          "store.queue",
+          "store.readers",
+          "store.write_buffer_mb");
+
+  /** A token bucket holds the requests of this many seconds. */
+  private static final int BURST_SECONDS = 5;
 
   private enum LogFormat {
     TEXT,
@@ -128,6 +149,9 @@ public record NodeConfig(
     options(settings);
     flatten("", DatabindCodec.mapper().valueToTree(json), Settings.JSON, settings);
     settings.refuseUnknown();
+    settings
+        .removedInUse()
+        .ifPresent(removed -> LoggerFactory.getLogger(NodeConfig.class).warn(removed.text()));
     return options(settings);
   }
 
@@ -200,7 +224,8 @@ public record NodeConfig(
    */
   static void readEnvironment(Map<String, String> environment, Settings settings) {
     Set<String> variables = new TreeSet<>();
-    for (String name : settings.known()) {
+    for (String name :
+        Stream.concat(settings.known().stream(), settings.removed().stream()).toList()) {
       String variable = variable(name);
       variables.add(variable);
       String value = environment.get(variable);
@@ -240,6 +265,7 @@ public record NodeConfig(
   }
 
   private static ParleyOptions options(Settings settings) {
+    REMOVED.forEach(settings::declareRemoved);
     Path data = settings.path("data", Path.of("./data"));
     List<ExtensionProvider> providers = ExtensionProvider.all();
     List<String> roles = roleNames(settings, providers);
@@ -291,14 +317,16 @@ public record NodeConfig(
     int port = settings.integer("http.port", defaults.port(), 0, 65_535);
     int instances = settings.integer("http.instances", 0, 0, 1_024);
     HttpsOptions https = HttpsSettings.read(settings);
+    HttpLimits limits =
+        limits(settings, https.isOn() ? defaults.limits().forTls() : defaults.limits());
     return new HttpOptions(
         settings.flag("http.listen", defaults.listens()),
         defaults.access(),
         host,
         port,
         instances == 0 ? defaults.instances() : instances,
-        limits(settings, https.isOn() ? defaults.limits().forTls() : defaults.limits()),
-        streams(settings, defaults.streams()),
+        limits,
+        streams(limits, defaults.streams()),
         rate(settings, "address", defaults.perAddress()),
         rate(settings, "ip", defaults.perIp()),
         settings.number(
@@ -352,29 +380,26 @@ public record NodeConfig(
 
   private static HttpLimits limits(Settings settings, HttpLimits defaults) {
     int connections = settings.integer("http.connections", 0, 0, 1_000_000);
+    Duration idle = settings.duration("http.idle_timeout", defaults.idle(), Duration.ofHours(1));
     return defaults
         .withConnections(
             connections == 0 ? defaults.connections() : connections,
             settings.integer(
                 "http.limits.ip_connections", defaults.connectionsPerIp(), 1, 1_000_000))
-        .withInFlight(settings.integer("http.max_in_flight", defaults.inFlight(), 1, 1_000_000))
-        .withTimes(
-            settings.duration("http.idle_timeout", defaults.idle(), Duration.ofHours(1)),
-            settings.duration("http.request_timeout", defaults.request(), Duration.ofHours(1)));
+        .withTimes(idle, Collections.min(List.of(idle, defaults.request())));
   }
 
-  private static EventStreamLimits streams(Settings settings, EventStreamLimits defaults) {
-    return defaults.withCounts(
-        settings.integer("http.limits.address_streams", defaults.perUser(), 1, 1_000_000),
-        settings.integer("http.limits.ip_streams", defaults.perIp(), 1, 1_000_000));
+  /** A quarter of an IP address's connections stays free for requests. */
+  private static EventStreamLimits streams(HttpLimits limits, EventStreamLimits defaults) {
+    int connections = limits.connectionsPerIp();
+    return defaults.withCounts(defaults.perUser(), connections - connections / 4);
   }
 
   private static RateLimit rate(Settings settings, String who, RateLimit defaults) {
     int rate =
         settings.integer("http.limits." + who + "_rate", defaults.perSecond(), 0, 1_000_000_000);
-    int burst =
-        settings.integer("http.limits." + who + "_burst", defaults.burst(), 1, 1_000_000_000);
-    return new RateLimit(rate, burst);
+    long burst = Math.min(Integer.MAX_VALUE, (long) rate * BURST_SECONDS);
+    return new RateLimit(rate, rate == 0 ? defaults.burst() : (int) burst);
   }
 
   private static OperationsListener operations(Settings settings, HostPort clients) {
@@ -398,12 +423,11 @@ public record NodeConfig(
     return new StoreOptions(
         defaults.directory(),
         settings.choice("store.durability", defaults.durability(), Durability.class),
-        settings.duration("store.flush_interval", defaults.flushInterval(), Duration.ofMinutes(1)),
-        settings.integer("store.queue", defaults.queueLimit(), 1, 1 << 20),
-        settings.integer("store.readers", defaults.readers(), 1, 256),
+        defaults.flushInterval(),
+        defaults.queueLimit(),
+        defaults.readers(),
         cache * MIB,
-        settings.number("store.write_buffer_mb", defaults.writeBufferBytes() / MIB, 4, 1 << 16)
-            * MIB,
+        Math.min(defaults.writeBufferBytes(), cache * MIB / 2),
         settings.number("store.min_free_disk_mb", defaults.minFreeDiskBytes() / MIB, 0, 1 << 30)
             * MIB,
         Duration.ofDays(

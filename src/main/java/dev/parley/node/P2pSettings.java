@@ -37,7 +37,7 @@ final class P2pSettings {
         settings.flag("p2p.share_local_addresses", defaults.shareLocalAddresses()),
         table.limits(),
         table.rules(),
-        table.networks("shared_networks", defaults.sharedNetworks()),
+        defaults.sharedNetworks(),
         settings.duration("p2p.sync_interval", defaults.syncInterval(), Duration.ofHours(1)),
         settings.integer(
             "p2p.peer_kib_per_second",
@@ -46,19 +46,10 @@ final class P2pSettings {
             NetworkOptions.HIGHEST_KIB_PER_SECOND));
   }
 
-  /** Scales the three limits of the defaults, so that their proportions stay. */
   private ConnectionLimits limits() {
     ConnectionLimits limits = defaults.limits();
-    long min = NetworkOptions.MIN_CONNECTIONS * (long) limits.highWater() / limits.lowWater();
-    long kept = settings.number("p2p.connections", limits.highWater(), min, MAX_CONNECTIONS);
-    int perAddress =
-        settings.integer("p2p.connections_per_address", limits.perAddress(), 1, MAX_CONNECTIONS);
-    return limits
-        .withConnections(
-            (int) (kept * limits.lowWater() / limits.highWater()),
-            (int) kept,
-            (int) (kept * limits.hardLimit() / limits.highWater()))
-        .withPerAddress(perAddress);
+    return limits.withPerAddress(
+        settings.integer("p2p.connections_per_address", limits.perAddress(), 1, MAX_CONNECTIONS));
   }
 
   private ConnectionRules rules() {

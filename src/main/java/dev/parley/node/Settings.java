@@ -2,7 +2,6 @@ package dev.parley.node;
 
 import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
-import dev.parley.base.Sizes;
 import dev.parley.protocol.Access;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -13,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Settings by name, as text. Later sources replace earlier ones. Each read validates the value, and
@@ -38,6 +39,9 @@ public final class Settings {
   private final Set<String> changed = new TreeSet<>();
 
   private final List<IgnoredSettings> ignored = new ArrayList<>();
+
+  /** The names that earlier versions had. */
+  private final Set<String> removed = new TreeSet<>();
 
   Settings() {}
 
@@ -121,23 +125,6 @@ public final class Settings {
     throw wrong(
         name,
         "must be a time such as \"100ms\", \"30s\" or \"5m\", at most " + max.toSeconds() + "s");
-  }
-
-  public int size(String name, int otherwise, int max) {
-    String text = raw(name);
-    if (text == null) {
-      return otherwise;
-    }
-    try {
-      long value = Sizes.parse(text.trim());
-      // Without a unit, 64 could be meant as KiB.
-      if (value > 0 && value <= max && text.trim().endsWith("B")) {
-        return compared(name, (int) value, otherwise);
-      }
-    } catch (Malformed e) {
-      // Reported below, like a size out of range.
-    }
-    throw wrong(name, "must be a size such as \"256KiB\" or \"1MiB\", at most " + max + "B");
   }
 
   public Path path(String name, Path otherwise) {
@@ -244,7 +231,25 @@ public final class Settings {
   }
 
   List<IgnoredSettings> ignored() {
-    return List.copyOf(ignored);
+    return Stream.concat(removedInUse().stream(), ignored.stream()).toList();
+  }
+
+  /** Declares a setting that no longer exists. Its value is ignored with a warning. */
+  public void declareRemoved(String name) {
+    removed.add(name);
+  }
+
+  Set<String> removed() {
+    return Set.copyOf(removed);
+  }
+
+  /** Returns the warning about the removed settings that a source still has. */
+  Optional<IgnoredSettings> removedInUse() {
+    List<String> found = removed.stream().filter(this::has).toList();
+    String advice = "removed in this version; see /docs/reference/changes";
+    return found.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new IgnoredSettings(found, Set.of(Access.values()), advice));
   }
 
   /** The names that were read so far. */
@@ -260,7 +265,7 @@ public final class Settings {
   /** Rejects settings that were never read, so that no typo is ignored. */
   void refuseUnknown() {
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
-      if (!known.contains(entry.getKey())) {
+      if (!known.contains(entry.getKey()) && !removed.contains(entry.getKey())) {
         String name = entry.getKey();
         String meant =
             isTable(name)

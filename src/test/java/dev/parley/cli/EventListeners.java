@@ -38,7 +38,6 @@ final class EventListeners implements AutoCloseable {
     Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
     environment.put("PARLEY_HTTP_CONNECTIONS", String.valueOf(count * 3 / 2));
     environment.put("PARLEY_HTTP_LIMITS_IP_CONNECTIONS", String.valueOf(count * 2));
-    environment.put("PARLEY_HTTP_LIMITS_IP_STREAMS", String.valueOf(count));
     return environment;
   }
 

@@ -60,7 +60,7 @@ class FullDiskIT {
   private static Map<String, String> minFree(int mebibytes) {
     Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
     environment.put("PARLEY_STORE_MIN_FREE_DISK_MB", String.valueOf(mebibytes));
-    environment.put("PARLEY_STORE_WRITE_BUFFER_MB", "4");
+    environment.put("PARLEY_STORE_CACHE_MB", "8");
     return environment;
   }
 
@@ -135,7 +135,7 @@ class FullDiskIT {
     Path data = directory.resolve("data");
     Map<String, String> environment = minFree(0);
     // With small buffers, the store begins a new log before the old one reaches the limit.
-    environment.put("PARLEY_STORE_WRITE_BUFFER_MB", "32");
+    environment.put("PARLEY_STORE_CACHE_MB", "64");
     try (JarNode node = JarNode.start(data, environment)) {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();

@@ -323,7 +323,7 @@ class KillIT {
     settings.put(
         "PARLEY_STORE_DURABILITY", List.of("always", "interval", "never").get(random.nextInt(3)));
     // Small memory tables, so that kills hit flushes and compactions too.
-    settings.put("PARLEY_STORE_WRITE_BUFFER_MB", "4");
+    settings.put("PARLEY_STORE_CACHE_MB", "8");
     settings.put("PARLEY_BACKUP_DIRECTORY", backups.path().toString());
     settings.put("PARLEY_BACKUP_INTERVAL", "2s");
     settings.put("PARLEY_BACKUP_KEEP", "4");

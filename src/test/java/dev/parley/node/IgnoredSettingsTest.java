@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.protocol.Access;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -59,7 +61,6 @@ class IgnoredSettingsTest {
     "http.limits.ip_connections=5, http.trust_forwarded_for=true, roles=store",
     "backup.interval=1h, roles=store, backup.directory=b",
     "backup.directory=b, roles=demos-signaling, roles=store",
-    "store.flush_interval=1s, store.durability=never, store.durability=interval",
     "p2p.mdns=true, roles=store, 'roles=store,p2p'",
     "demos.signaling.register_mode=strict, roles=store, roles=demos-signaling",
     "demos.l2ps.networks=net, roles=demos-signaling, roles=demos-l2ps",
@@ -101,5 +102,23 @@ class IgnoredSettingsTest {
 
     assertThat(ignored(Access.PRIVATE, cluster + " roles=http p2p.mdns=true backup.directory=b"))
         .isEmpty();
+  }
+
+  @Test
+  void a_removed_setting_is_named_and_has_no_effect(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("node.toml"),
+            "p2p.shared_networks = ['::1']\n[demos.l2ps]\nping_after = '1s'");
+
+    NodeConfig config = NodeConfig.load(file, Map.of("PARLEY_STORE_QUEUE", "1"), Map.of());
+
+    assertThat(config.ignoredAt(Access.PRIVATE))
+        .singleElement()
+        .asString()
+        .contains("demos.l2ps.ping_after, p2p.shared_networks, store.queue: removed");
+    assertThat(config.options().store().queueLimit()).isGreaterThan(1);
+    assertThat(ParleyOptions.fromJson(JsonObject.of("store.queue", 1)).store().queueLimit())
+        .isGreaterThan(1);
   }
 }

@@ -127,22 +127,16 @@ class NodeConfigTest {
             host = "::1"
             port = 1
             instances = 3
-            max_in_flight = 4
             connections = 50
             idle_timeout = "6s"
-            request_timeout = "7m"
             cors_origins = ["https://a.example", "https://b.example"]
             other_nodes = ["https://c.example#%1$s"]
             trust_forwarded_for = true
             metrics_listen = "[::1]:8"
             [http.limits]
             address_rate = 9
-            address_burst = 10
             ip_rate = 11
-            ip_burst = 12
             ip_connections = 51
-            address_streams = 52
-            ip_streams = 53
             [p2p]
             listen = ["/ip4/10.0.0.1/tcp/20", "/ip6/::/tcp/0"]
             announce = ["/dns4/a.example/tcp/21"]
@@ -152,22 +146,16 @@ class NodeConfigTest {
             mdns = true
             remember_peers = false
             share_local_addresses = true
-            connections = 120
             connections_per_address = 23
             allow_networks = ["10.0.0.0/8"]
             deny_networks = ["10.1.0.0/16", "fd00::/8"]
             allow_peers = ["%1$s"]
             deny_peers = ["%1$s"]
-            shared_networks = ["192.0.2.0/24"]
             sync_interval = "24s"
             peer_kib_per_second = 25
             [store]
             durability = "always"
-            flush_interval = "13ms"
-            queue = 14
-            readers = 15
             cache_mb = 16
-            write_buffer_mb = 17
             min_free_disk_mb = 18
             retention_days = 19
             [node]
@@ -202,13 +190,11 @@ class NodeConfigTest {
     assertThat(options.http().host()).isEqualTo("::1");
     assertThat(options.http().port()).isEqualTo(1);
     assertThat(options.http().instances()).isEqualTo(3);
-    assertThat(options.http().limits().inFlight()).isEqualTo(4);
     assertThat(options.http().limits().connections()).isEqualTo(50);
     assertThat(options.http().limits().connectionsPerIp()).isEqualTo(51);
-    assertThat(options.http().streams().perUser()).isEqualTo(52);
-    assertThat(options.http().streams().perIp()).isEqualTo(53);
+    assertThat(options.http().streams().perIp()).isEqualTo(39);
     assertThat(options.http().limits().idle()).isEqualTo(Duration.ofSeconds(6));
-    assertThat(options.http().limits().request()).isEqualTo(Duration.ofMinutes(7));
+    assertThat(options.http().limits().request()).isEqualTo(Duration.ofSeconds(6));
     assertThat(options.http().otherNodes())
         .singleElement()
         .extracting("url")
@@ -217,16 +203,13 @@ class NodeConfigTest {
         .containsExactly("https://a.example", "https://b.example");
     assertThat(options.http().trustForwardedFor()).isTrue();
     assertThat(options.http().operations()).isEqualTo(new OperationsListener("::1", 8));
-    assertThat(options.http().perAddress()).isEqualTo(new RateLimit(9, 10));
-    assertThat(options.http().perIp()).isEqualTo(new RateLimit(11, 12));
+    assertThat(options.http().perAddress()).isEqualTo(new RateLimit(9, 45));
+    assertThat(options.http().perIp()).isEqualTo(new RateLimit(11, 55));
     assertThat(options.network()).isEqualTo(everyNetworkSetting());
     assertThat(options.store().directory()).isEqualTo(Path.of("/d/db"));
     assertThat(options.store().durability()).isEqualTo(Durability.ALWAYS);
-    assertThat(options.store().flushInterval()).isEqualTo(Duration.ofMillis(13));
-    assertThat(options.store().queueLimit()).isEqualTo(14);
-    assertThat(options.store().readers()).isEqualTo(15);
     assertThat(options.store().cacheBytes()).isEqualTo(16L << 20);
-    assertThat(options.store().writeBufferBytes()).isEqualTo(17L << 20);
+    assertThat(options.store().writeBufferBytes()).isEqualTo(8L << 20);
     assertThat(options.store().minFreeDiskBytes()).isEqualTo(18L << 20);
     assertThat(options.store().retention()).isEqualTo(Duration.ofDays(19));
   }
@@ -242,13 +225,13 @@ class NodeConfigTest {
         true,
         false,
         true,
-        ConnectionLimits.DEFAULT.withConnections(40, 120, 400).withPerAddress(23),
+        ConnectionLimits.DEFAULT.withPerAddress(23),
         new ConnectionRules(
             List.of(IpNetwork.parse("10.0.0.0/8")),
             List.of(IpNetwork.parse("10.1.0.0/16"), IpNetwork.parse("fd00::/8")),
             List.of(peer),
             List.of(peer)),
-        List.of(IpNetwork.parse("192.0.2.0/24")),
+        NetworkOptions.DEFAULT.sharedNetworks(),
         Duration.ofSeconds(24),
         25);
   }
@@ -267,20 +250,16 @@ class NodeConfigTest {
         "HTTP_PORT|http",
         "HTTP_PORT|99999999999999999999",
         "HTTP_INSTANCES|-1",
-        "HTTP_MAX_IN_FLIGHT|0",
         "HTTP_CONNECTIONS|-1",
         "HTTP_IDLE_TIMEOUT|0s",
         "HTTP_IDLE_TIMEOUT|2h",
         "HTTP_IDLE_TIMEOUT|30",
-        "HTTP_REQUEST_TIMEOUT|soon",
         "HTTP_TRUST_FORWARDED_FOR|yes",
         "HTTP_METRICS_LISTEN|9464",
         "HTTP_METRICS_LISTEN|127.0.0.1:65536",
         "HTTP_METRICS_LISTEN|127.0.0.1:3000",
         "HTTP_LIMITS_ADDRESS_RATE|-1",
-        "HTTP_LIMITS_ADDRESS_BURST|0",
         "HTTP_LIMITS_IP_RATE|1.5",
-        "HTTP_LIMITS_IP_BURST|0",
         "HTTP_LIMITS_IP_CONNECTIONS|0",
         "P2P_LISTEN|4001",
         "P2P_LISTEN|/ip4/0.0.0.0",
@@ -296,22 +275,16 @@ class NodeConfigTest {
         "P2P_MDNS|1",
         "P2P_REMEMBER_PEERS|``",
         "P2P_SHARE_LOCAL_ADDRESSES|no",
-        "P2P_CONNECTIONS|89",
         "P2P_CONNECTIONS_PER_ADDRESS|0",
         "P2P_ALLOW_NETWORKS|all",
         "P2P_DENY_NETWORKS|10.0.0.0/33",
         "P2P_ALLOW_PEERS|me",
         "P2P_DENY_PEERS|16Uiu2",
-        "P2P_SHARED_NETWORKS|localhost",
         "P2P_SYNC_INTERVAL|0s",
         "P2P_SYNC_INTERVAL|2h",
         "STORE_DURABILITY|sometimes",
         "STORE_DURABILITY|ALWAYS",
-        "STORE_FLUSH_INTERVAL|61s",
-        "STORE_QUEUE|0",
-        "STORE_READERS|257",
         "STORE_CACHE_MB|7",
-        "STORE_WRITE_BUFFER_MB|3",
         "STORE_MIN_FREE_DISK_MB|-1",
         "STORE_RETENTION_DAYS|0",
         "CLUSTER_ENABLED|1",

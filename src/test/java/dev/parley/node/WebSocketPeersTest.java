@@ -52,7 +52,6 @@ class WebSocketPeersTest {
     Parley node =
         nodes.startOnWebSocket(
             "http.idle_timeout=1s",
-            "http.request_timeout=1s",
             "http.instances=1",
             "http.limits.ip_connections=2",
             "p2p.sync_interval=1m");

@@ -1,7 +1,6 @@
 package dev.parley.neighbours.demos;
 
 import dev.parley.neighbours.demos.DemosServerOptions.MailRetention;
-import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions.Network;
@@ -18,8 +17,20 @@ import java.util.Set;
 final class DemosSettings {
 
   private static final int MAX = 1_000_000;
-  private static final int MAX_MESSAGE_BYTES = 16 << 20;
   private static final int MAX_PORT = 65_534;
+
+  /** The settings that both servers had in earlier versions. */
+  private static final List<String> REMOVED_LIMITS =
+      List.of(
+          "message_limit",
+          "connections",
+          "connections_per_ip",
+          "arriving_limit",
+          "unsent_limit",
+          "connection_rate",
+          "ip_rate",
+          "ping_after",
+          "offline_limit");
 
   private final Settings settings;
   private final String table;
@@ -42,7 +53,7 @@ final class DemosSettings {
         sockets(defaults.sockets()),
         networks(),
         settings.flag(table + "newest_wins", defaults.newestWins()),
-        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MAX),
+        defaults.offlineLimit(),
         settings.integer(
             table + "registrations_per_minute", defaults.registrationsPerMinute(), 0, MAX));
   }
@@ -76,13 +87,15 @@ final class DemosSettings {
   }
 
   private MailRetention keeping() {
+    settings.declareRemoved(table + "recipient_limit");
+    settings.declareRemoved(table + "names");
     MailRetention defaults = MailRetention.DEFAULT;
     return new MailRetention(
         days("keep_days", defaults.letters(), 1),
         days("keep_log_days", defaults.log(), 0),
-        settings.integer(table + "recipient_limit", defaults.boxLimit(), 1, MAX),
+        defaults.boxLimit(),
         settings.integer(table + "conversation_limit", defaults.conversationLimit(), 1, MAX),
-        settings.integer(table + "names", defaults.nameLimit(), 1, 100 * MAX));
+        defaults.nameLimit());
   }
 
   private Duration days(String name, Duration otherwise, int least) {
@@ -98,11 +111,12 @@ final class DemosSettings {
             defaults.registerMode(),
             SignalingServerOptions.RegisterMode.class),
         settings.flag(table + "offline_keys", defaults.offlineKeys()),
-        settings.integer(table + "offline_limit", defaults.offlineLimit(), 1, MAX),
+        defaults.offlineLimit(),
         settings.flag(table + "bridge", defaults.bridge()));
   }
 
   private SocketOptions sockets(SocketOptions defaults) {
+    REMOVED_LIMITS.forEach(name -> settings.declareRemoved(table + name));
     String host = settings.text(table + "host", defaults.host());
     if (host.isBlank()) {
       throw settings.wrong(table + "host", "must be a host name or an IP address");
@@ -111,23 +125,6 @@ final class DemosSettings {
         host,
         settings.integer(table + "port", defaults.port(), 0, MAX_PORT),
         settings.flag(table + "trust_forwarded_for", defaults.trustForwardedFor()),
-        limits(defaults.limits()));
-  }
-
-  private SocketLimits limits(SocketLimits defaults) {
-    int unsent = settings.size(table + "unsent_limit", (int) defaults.unsentBytes(), 1 << 30);
-    return new SocketLimits(
-        settings.size(table + "message_limit", defaults.messageBytes(), MAX_MESSAGE_BYTES),
-        settings.integer(table + "connections", defaults.sockets(), 1, MAX),
-        settings.integer(table + "connections_per_ip", defaults.socketsPerIp(), 1, MAX),
-        settings.size(table + "arriving_limit", (int) defaults.arrivingBytes(), 1 << 30),
-        unsent,
-        Math.min(unsent, defaults.unsentPerSocket()),
-        defaults.waiting(),
-        settings.integer(table + "connection_rate", defaults.socketRate(), 1, MAX),
-        settings.integer(table + "ip_rate", defaults.ipRate(), 1, MAX),
-        settings.duration(table + "ping_after", defaults.silence(), Duration.ofHours(1)),
-        defaults.pongTimeout(),
-        defaults.arrival());
+        defaults.limits());
   }
 }

@@ -9,6 +9,7 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.neighbours.demos.proof.ProofAlgorithm;
 import dev.parley.neighbours.demos.proof.ProofKeys;
 import dev.parley.neighbours.demos.server.TestSocket;
+import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DemosKillIT {
 
   private static final int ROUNDS = TestSize.of(2, 3);
-  private static final int LETTERS = 3_000;
+
+  private static final int LETTERS = L2psServerOptions.DEFAULT.offlineLimit();
 
   @TempDir private Path directory;
 
@@ -96,16 +98,16 @@ class DemosKillIT {
     environment.put("PARLEY_ROLES", "demos-l2ps");
     environment.put("PARLEY_DEMOS_L2PS_PORT", "0");
     environment.put("PARLEY_DEMOS_L2PS_NETWORKS", "one");
-    environment.put("PARLEY_DEMOS_L2PS_OFFLINE_LIMIT", "1000000");
-    environment.put("PARLEY_DEMOS_MAIL_RECIPIENT_LIMIT", "1000000");
-    environment.put("PARLEY_DEMOS_MAIL_CONVERSATION_LIMIT", "1000000");
     environment.put("PARLEY_STORE_DURABILITY", "always");
     return JarNode.start(data, environment);
   }
 
-  /** Sends without waiting for answers, and kills at some answer. */
+  /**
+   * Sends without waiting for answers, and kills at some answer. Each round has its own sender,
+   * with a fresh quota.
+   */
   private void sendAndKill(JarNode node, int round, Set<String> answered) throws Exception {
-    try (TestSocket socket = registered(node, ann)) {
+    try (TestSocket socket = registered(node, keys(10 + round))) {
       Thread sending = new Thread(() -> send(socket, round));
       sending.start();
       int enough = 1 + random.nextInt(LETTERS / 2);

@@ -18,7 +18,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,16 +49,7 @@ class DemosSettingsTest {
             trust_forwarded_for = true
             register_mode = "strict"
             offline_keys = false
-            offline_limit = 32
             bridge = true
-            message_limit = "33KiB"
-            connections = 34
-            connections_per_ip = 35
-            arriving_limit = "36KiB"
-            unsent_limit = "37KiB"
-            connection_rate = 38
-            ip_rate = 39
-            ping_after = "40s"
             """);
 
     assertThat(options.roles()).isEmpty();
@@ -68,30 +58,12 @@ class DemosSettingsTest {
   }
 
   private static SignalingServerOptions everySignalingSetting() {
-    SocketLimits limits =
-        Copy.with(
-            SocketLimits.DEFAULT.withMessageBytes(33 << 10).withSockets(34, 35),
-            "arrivingBytes",
-            36 << 10,
-            "unsentBytes",
-            37 << 10,
-            "unsentPerSocket",
-            37 << 10,
-            "socketRate",
-            38,
-            "ipRate",
-            39,
-            "silence",
-            Duration.ofSeconds(40),
-            "pongTimeout",
-            SocketLimits.DEFAULT.pongTimeout(),
-            "arrival",
-            SocketLimits.DEFAULT.arrival());
+
     return new SignalingServerOptions(
-        new SocketOptions("::1", 30, true, limits),
+        new SocketOptions("::1", 30, true, SocketLimits.DEFAULT),
         SignalingServerOptions.RegisterMode.STRICT,
         false,
-        32,
+        SignalingServerOptions.DEFAULT.offlineLimit(),
         true);
   }
 
@@ -157,18 +129,11 @@ class DemosSettingsTest {
         "DEMOS_SIGNALING_HOST|``",
         "DEMOS_SIGNALING_PORT|65535",
         "DEMOS_SIGNALING_REGISTER_MODE|some",
-        "DEMOS_SIGNALING_MESSAGE_LIMIT|17MiB",
-        "DEMOS_SIGNALING_MESSAGE_LIMIT|0B",
-        "DEMOS_SIGNALING_MESSAGE_LIMIT|999999999999MiB",
-        "DEMOS_SIGNALING_MESSAGE_LIMIT|1024",
-        "DEMOS_SIGNALING_CONNECTIONS|0",
-        "DEMOS_SIGNALING_PING_AFTER|2h",
         "DEMOS_L2PS_PORT|65535",
         "DEMOS_L2PS_NETWORKS|a network",
         "DEMOS_L2PS_MEMBERS|nowhere:00",
         "DEMOS_L2PS_REGISTRATIONS_PER_MINUTE|-1",
         "DEMOS_MAIL_KEEP_DAYS|0",
-        "DEMOS_MAIL_RECIPIENT_LIMIT|0",
       })
   void a_wrong_value_is_reported_even_without_the_role(String name, String value) {
     String variable = "PARLEY_" + name;

@@ -29,14 +29,6 @@ public final class DemosBenchmark extends Command implements Callable<Integer> {
 
   private static final Path JAR = Path.of("target", "parley.jar");
 
-  /** Raised limits for the spawned node, since all clients have the same IP address. */
-  private static final List<String> LIMITS =
-      List.of(
-          "CONNECTIONS=60000",
-          "CONNECTIONS_PER_IP=60000",
-          "CONNECTION_RATE=1000000",
-          "IP_RATE=1000000");
-
   private final Argument<URI> url =
       option("--server", "URL", URI.class, "The URL of a running server.");
   private final Argument<Boolean> spawn =
@@ -123,7 +115,7 @@ public final class DemosBenchmark extends Command implements Callable<Integer> {
   private List<String> nodeSettings() {
     String prefix = "PARLEY_DEMOS_" + protocol.get() + "_";
     List<String> all = new ArrayList<>();
-    LIMITS.forEach(limit -> all.add(prefix + limit));
+    all.add(prefix + "TRUST_FORWARDED_FOR=true");
     all.add(prefix + "PORT=0");
     if (protocol.get() == Protocol.L2PS) {
       all.add(prefix + "NETWORKS=" + network.get());

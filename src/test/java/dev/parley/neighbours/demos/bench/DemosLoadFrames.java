@@ -44,10 +44,12 @@ final class DemosLoadFrames {
     return ProofKey.ed25519(ByteBuffer.allocate(32).putInt(28, number).array());
   }
 
-  byte[] handshake() {
+  /** Each client claims its own IP address, so that the limits per address do not apply. */
+  byte[] handshake(int client) {
     return ascii(
         "GET / HTTP/1.1\r\nHost: "
             + host
+            + "\r\nX-Forwarded-For: 10.0.%d.%d".formatted(client / 256, client % 256)
             + "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n");
   }

@@ -87,7 +87,7 @@ public final class DemosRun implements AutoCloseable {
         DemosLoadConnection opened = DemosLoadConnection.open(clients.size(), target, selector);
         clients.add(opened);
         names.add(frames.name(opened.number));
-        opened.send(frames.handshake());
+        opened.send(frames.handshake(opened.number));
       }
       selector.select(this::ready, 100);
       if (lost > 0 || !refusal.isEmpty() || System.nanoTime() > deadline) {
