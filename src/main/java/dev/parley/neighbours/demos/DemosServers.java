@@ -1,7 +1,5 @@
 package dev.parley.neighbours.demos;
 
-import dev.parley.client.Author;
-import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.neighbours.demos.mail.Mail;
 import dev.parley.neighbours.demos.mail.MailOptions;
@@ -10,7 +8,6 @@ import dev.parley.neighbours.demos.server.DemosVerticle;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServices;
 import dev.parley.neighbours.demos.server.l2ps.L2psVerticle;
-import dev.parley.neighbours.demos.server.signaling.Dialogs;
 import dev.parley.neighbours.demos.server.signaling.SignalingServices;
 import dev.parley.neighbours.demos.server.signaling.SignalingVerticle;
 import dev.parley.node.CannotStart;
@@ -20,9 +17,7 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Warning;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.SigningString;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -34,9 +29,6 @@ import java.util.Map;
 
 /** Runs the servers for Demos clients of one node, and the mail they share. */
 final class DemosServers implements Extension.Servers {
-
-  /** The type of messages that come over the bridge. */
-  private static final int BRIDGED_MESSAGE = 68;
 
   private final Vertx vertx;
   private final DemosServerOptions demos;
@@ -99,12 +91,7 @@ final class DemosServers implements Extension.Servers {
     SignalingVerticle signaling =
         new SignalingVerticle(
             new SignalingServices(
-                demos.signaling(),
-                Addresses.of(node),
-                node.toString(),
-                options.clock(),
-                meters,
-                demos.signaling().bridge() ? dialogs() : null));
+                demos.signaling(), Addresses.of(node), node.toString(), options.clock(), meters));
     return serve(DemosProvider.SIGNALING, signaling, demos.signaling().sockets());
   }
 
@@ -126,13 +113,6 @@ final class DemosServers implements Extension.Servers {
             })
         .recover(failure -> explained(role, failure))
         .mapEmpty();
-  }
-
-  /** The bridge signs with the node's key, which is no stranger in a private network. */
-  private Dialogs dialogs() {
-    Author author = new Author(SigningKey.of(key.secret()), SigningString.PLAIN, node);
-    return (to, control, timeMs) ->
-        author.record(timeMs, signed -> Message.dialog(to, BRIDGED_MESSAGE, "", control, signed));
   }
 
   private static <T> Future<T> explained(String role, Throwable failure) {

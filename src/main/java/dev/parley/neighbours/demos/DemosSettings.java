@@ -103,6 +103,7 @@ final class DemosSettings {
   }
 
   private SignalingServerOptions signaling() {
+    settings.declareRemoved(table + "bridge");
     SignalingServerOptions defaults = SignalingServerOptions.DEFAULT;
     return new SignalingServerOptions(
         sockets(defaults.sockets()),
@@ -111,8 +112,7 @@ final class DemosSettings {
             defaults.registerMode(),
             SignalingServerOptions.RegisterMode.class),
         settings.flag(table + "offline_keys", defaults.offlineKeys()),
-        defaults.offlineLimit(),
-        settings.flag(table + "bridge", defaults.bridge()));
+        defaults.offlineLimit());
   }
 
   private SocketOptions sockets(SocketOptions defaults) {

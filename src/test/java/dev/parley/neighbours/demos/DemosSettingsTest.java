@@ -49,7 +49,6 @@ class DemosSettingsTest {
             trust_forwarded_for = true
             register_mode = "strict"
             offline_keys = false
-            bridge = true
             """);
 
     assertThat(options.roles()).isEmpty();
@@ -63,8 +62,7 @@ class DemosSettingsTest {
         new SocketOptions("::1", 30, true, SocketLimits.DEFAULT),
         SignalingServerOptions.RegisterMode.STRICT,
         false,
-        SignalingServerOptions.DEFAULT.offlineLimit(),
-        true);
+        SignalingServerOptions.DEFAULT.offlineLimit());
   }
 
   @Test

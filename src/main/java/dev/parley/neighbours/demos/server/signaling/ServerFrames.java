@@ -35,15 +35,6 @@ final class ServerFrames {
     return end(frame("register_challenge", 128).field("challenge", challenge));
   }
 
-  /** The response to a bridge request; the address is empty if the link was removed. */
-  static byte[] bridged(String clientId, String address) {
-    return end(
-        frame("bridge", 160)
-            .field("success", true)
-            .field("clientId", clientId)
-            .field("address", address));
-  }
-
   static byte[] peers(Collection<String> ids) {
     JsonWriter text = frame("discover", 64 + 24 * ids.size()).name("peers").array();
     ids.forEach(text::string);

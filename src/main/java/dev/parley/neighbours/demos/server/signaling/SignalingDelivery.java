@@ -54,7 +54,6 @@ final class SignalingDelivery {
   private final RegisteredClients clients;
   private final MailClient mail;
   private final SignalingErrors replies;
-  private final DialogBridge bridge;
 
   private final DeliveryOrder order = new DeliveryOrder();
 
@@ -62,18 +61,13 @@ final class SignalingDelivery {
   final LongAdder forwarded = new LongAdder();
   final LongAdder queued = new LongAdder();
 
-  /**
-   * @param bridge null for none
-   */
   SignalingDelivery(
       Vertx vertx,
       SignalingServerOptions options,
       RegisteredClients clients,
       MailClient mail,
-      SignalingErrors replies,
-      DialogBridge bridge) {
+      SignalingErrors replies) {
     this.vertx = vertx;
-    this.bridge = bridge;
     this.options = options;
     this.clients = clients;
     this.mail = mail;
@@ -202,9 +196,7 @@ final class SignalingDelivery {
     Client target = clients.get(mailing.letter().to());
     if (target == null) {
       queued.increment();
-      if (bridge != null) {
-        bridge.pass(mailing.letter(), posted);
-      }
+
       answer(mailing, ServerFrames.queued(mailing.letter().to(), mailing.messageId()));
     } else {
       forwarded.increment();

@@ -5,17 +5,12 @@ import static dev.parley.neighbours.demos.server.signaling.ErrorType.INVALID_MES
 import static dev.parley.neighbours.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.neighbours.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 
-import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.crypto.Signatures;
 import dev.parley.neighbours.demos.bus.MailClient;
 import dev.parley.neighbours.demos.server.InvalidJson;
 import dev.parley.neighbours.demos.server.Json;
 import dev.parley.neighbours.demos.server.Socket;
 import dev.parley.neighbours.demos.server.SocketHandler;
 import dev.parley.neighbours.demos.server.signaling.RegisteredClients.Client;
-import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Submission;
-import dev.parley.node.bus.WriterClient;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -37,7 +32,6 @@ final class SignalingServer implements SocketHandler {
   private static final int CHALLENGE_BYTES = 32;
   private static final int BYTES_A_CHARGE = 4_096;
   private static final int COST_OF_DISK = 4;
-  private static final int BRIDGED_AT_ONCE = 65_536;
 
   private final Vertx vertx;
   private final SignalingServices services;
@@ -50,33 +44,15 @@ final class SignalingServer implements SocketHandler {
   private final SignalingDelivery letters;
   private final DepartureNotices departures;
 
-  /** Null if there is none. */
-  private final DialogBridge bridge;
-
   SignalingServer(
       Vertx vertx, SignalingServices services, MailClient mail, WorkerExecutor workers) {
-    this.bridge = services.options().bridge() ? bridge(vertx, services, mail, workers) : null;
     this.vertx = vertx;
     this.services = services;
     this.mail = mail;
     this.replies = new SignalingErrors(services.clock());
     this.registrations = new SignalingRegistration(vertx, services, clients, mail, workers);
-    this.letters = new SignalingDelivery(vertx, services.options(), clients, mail, replies, bridge);
+    this.letters = new SignalingDelivery(vertx, services.options(), clients, mail, replies);
     this.departures = new DepartureNotices(vertx, clients, sessions.values());
-  }
-
-  private DialogBridge bridge(
-      Vertx vertx, SignalingServices services, MailClient mail, WorkerExecutor workers) {
-    WriterClient writer =
-        new WriterClient(vertx, services.addresses(), Submission.Source.LOCAL, BRIDGED_AT_ONCE);
-    ReaderClient reader = new ReaderClient(vertx, services.addresses(), BRIDGED_AT_ONCE);
-    return new DialogBridge(
-        services, clients, mail, writer, reader, workers, new Signatures(Secp256k1.load()));
-  }
-
-  /** Null if there is none. */
-  DialogBridge bridge() {
-    return bridge;
   }
 
   RegisteredClients clients() {
@@ -140,7 +116,6 @@ final class SignalingServer implements SocketHandler {
       case "request_public_key" -> inOrder(session, () -> sendKey(session, payload));
       case "register_challenge" -> inOrder(session, () -> challenge(session));
       case "debug_question" -> inOrder(session, () -> ask(session));
-      case "bridge" -> inOrder(session, () -> tie(session, type, payload));
       default -> throw INVALID_MESSAGE.because("Unknown message type: " + type.shown());
     };
   }
@@ -192,13 +167,6 @@ final class SignalingServer implements SocketHandler {
     session.challenge(HexFormat.of().formatHex(challenge));
     session.answer(ServerFrames.challenge(session.challenge()));
     return Future.succeededFuture();
-  }
-
-  private Future<Void> tie(SignalingSession session, Json type, Json payload) {
-    if (bridge == null) {
-      throw INVALID_MESSAGE.because("Unknown message type: " + type.shown());
-    }
-    return bridge.tie(session, payload);
   }
 
   private Future<Void> ask(SignalingSession session) {

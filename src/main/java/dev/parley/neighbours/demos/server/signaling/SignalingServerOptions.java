@@ -11,15 +11,9 @@ import dev.parley.neighbours.demos.server.SocketOptions;
  * @param offlineKeys whether clients can get the last public key of an offline id; on by default,
  *     since the common client needs it to write to offline ids
  * @param offlineLimit how many letters of one sender may wait for others, 100
- * @param bridge whether ids may be linked to Parley addresses, which then get their messages while
- *     they are offline; off by default
  */
 public record SignalingServerOptions(
-    SocketOptions sockets,
-    RegisterMode registerMode,
-    boolean offlineKeys,
-    int offlineLimit,
-    boolean bridge) {
+    SocketOptions sockets, RegisterMode registerMode, boolean offlineKeys, int offlineLimit) {
 
   /** What a registration must prove. */
   public enum RegisterMode {
@@ -37,11 +31,10 @@ public record SignalingServerOptions(
           new SocketOptions("127.0.0.1", 3005, false, SocketLimits.DEFAULT),
           RegisterMode.TRANSITIONAL,
           true,
-          100,
-          false);
+          100);
 
   public SignalingServerOptions withSockets(SocketOptions sockets) {
-    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit, bridge);
+    return new SignalingServerOptions(sockets, registerMode, offlineKeys, offlineLimit);
   }
 
   boolean isStrict() {

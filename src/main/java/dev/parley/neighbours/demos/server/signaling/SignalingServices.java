@@ -9,15 +9,13 @@ import java.time.InstantSource;
  *
  * @param options the server's options
  * @param addresses the event bus addresses of the mail store
- * @param server the node's peer id, which names this server in bridge agreements
+ * @param server the node's peer id
  * @param clock the clock for timestamps of errors
  * @param meters the registry for metrics
- * @param dialogs writes bridged messages; null if the bridge is off
  */
 public record SignalingServices(
     SignalingServerOptions options,
     Addresses addresses,
     String server,
     InstantSource clock,
-    MeterRegistry meters,
-    Dialogs dialogs) {}
+    MeterRegistry meters) {}

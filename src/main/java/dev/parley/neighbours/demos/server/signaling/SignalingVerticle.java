@@ -37,10 +37,7 @@ public final class SignalingVerticle extends DemosVerticle {
     count(meters, "forwarded", "Messages forwarded to online clients", server.letters().forwarded);
     count(meters, "queued", "Messages queued for offline clients", server.letters().queued);
     count(meters, "errors", "Requests answered with an error", server.replies().errors);
-    if (server.bridge() != null) {
-      count(meters, "bridged", "Messages written to Parley users", server.bridge().bridged);
-      count(meters, "unbridged", "Messages that could not be", server.bridge().skipped);
-    }
+
     return meters;
   }
 }

@@ -114,7 +114,7 @@ final class RunningSignaling implements AutoCloseable {
     server =
         new SignalingVerticle(
             new SignalingServices(
-                options, addresses(), NODE.toString(), InstantSource.system(), meters, null));
+                options, addresses(), NODE.toString(), InstantSource.system(), meters));
     deployment = await(vertx.deployVerticle(server));
   }
 }
