@@ -16,7 +16,6 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/peerstore"
-	"github.com/libp2p/go-libp2p/p2p/discovery/mdns"
 	"github.com/multiformats/go-multiaddr"
 	"github.com/multiformats/go-multihash"
 )
@@ -136,34 +135,4 @@ func TestANodeFindsThePeersInALongResponse(t *testing.T) {
 			return other.Network().Connectedness(node.ID) == network.Connected
 		})
 	})
-}
-
-type found chan peer.ID
-
-func (f found) HandlePeerFound(info peer.AddrInfo) {
-	select {
-	case f <- info.ID:
-	default:
-	}
-}
-
-func TestGoFindsANodeOnTheLocalNetwork(t *testing.T) {
-	t.Setenv("PARLEY_ACCESS", "open")
-	t.Setenv("PARLEY_P2P_MDNS", "true")
-	node := startNodeOn(t, "/ip4/0.0.0.0/tcp/0")
-	peers := make(found, 16)
-	service := mdns.NewMdnsService(newHost(t, libp2p.ListenAddrStrings("/ip4/0.0.0.0/tcp/0")), "_p2p-mes._udp", peers)
-	check(t, service.Start())
-	defer service.Close()
-
-	for end := time.After(30 * time.Second); ; {
-		select {
-		case id := <-peers:
-			if id == node.ID {
-				return
-			}
-		case <-end:
-			t.Fatal("the node was not found; does this machine have multicast?")
-		}
-	}
 }

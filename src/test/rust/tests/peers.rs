@@ -8,7 +8,7 @@ use std::{io, process::Command, time::Duration};
 
 use futures::prelude::*;
 use libp2p::{
-    autonat, gossipsub, identify,
+    gossipsub, identify,
     identity::Keypair,
     kad, noise, request_response as requests,
     swarm::{NetworkBehaviour, SwarmEvent},
@@ -25,7 +25,6 @@ struct Peer {
     identify: identify::Behaviour,
     gossip: gossipsub::Behaviour,
     kad: kad::Behaviour<kad::store::MemoryStore>,
-    autonat: autonat::Behaviour,
     sync: requests::Behaviour<Frames>,
 }
 
@@ -72,20 +71,12 @@ fn peer(key: Keypair, max_transmit_size: usize) -> Swarm<Peer> {
         .unwrap();
     let mut gossip = gossipsub::Behaviour::new(gossipsub::MessageAuthenticity::Anonymous, config).unwrap();
     gossip.subscribe(&gossipsub::IdentTopic::new(TOPIC)).unwrap();
-    let dial_back = autonat::Config {
-        only_global_ips: false,
-        boot_delay: Duration::from_secs(1),
-        retry_interval: Duration::from_secs(2),
-        throttle_server_period: Duration::from_secs(1),
-        ..Default::default()
-    };
     let sync = [(StreamProtocol::new("/p2p-mes/sync/1.0.0"), requests::ProtocolSupport::Outbound)];
     let table = kad::Config::new(StreamProtocol::new("/p2p-mes/kad/1.0.0"));
     let behaviour = Peer {
         identify: identify::Behaviour::new(identify::Config::new("/p2p-mes/1.0.0".into(), key.public())),
         gossip,
         kad: kad::Behaviour::with_config(id, kad::store::MemoryStore::new(id), table),
-        autonat: autonat::Behaviour::new(id, dial_back),
         sync: requests::Behaviour::new(sync, requests::Config::default()),
     };
     let mut swarm = SwarmBuilder::with_existing_identity(key)
@@ -257,20 +248,13 @@ async fn peers_with_other_types_of_keys_connect() {
     }
 }
 
-/// Rust answers in Kademlia only when a peer has confirmed that it can be dialled.
 #[tokio::test]
-async fn rust_becomes_a_server_in_kademlia_and_is_found() {
+async fn a_kademlia_server_in_rust_is_found() {
     let node = Parley::start();
     let mut server = peer(Keypair::generate_secp256k1(), 1 << 20);
     let wanted = *server.local_peer_id();
+    server.behaviour_mut().kad.set_mode(Some(kad::Mode::Server));
     connect(&mut server, &node.address).await;
-    until(&mut server, "rust is a server", |_, event| match event {
-        SwarmEvent::Behaviour(PeerEvent::Kad(kad::Event::ModeChanged {
-            new_mode: kad::Mode::Server,
-        })) => Some(()),
-        _ => None,
-    })
-    .await;
     tokio::spawn(async move {
         loop {
             server.select_next_some().await;

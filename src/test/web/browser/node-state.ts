@@ -128,7 +128,7 @@ export function crowded(now: number): NodeState {
   return { ...well(now), peer_count: peers.length, peers, bootstrap: [] };
 }
 
-/** One peer lags behind with a wrong clock, another one is gone, and nobody can dial this node. */
+/** One peer lags behind with a wrong clock, another one is gone, and the node has a warning. */
 export function troubled(now: number): NodeState {
   const state = well(now);
   return {
@@ -136,13 +136,12 @@ export function troubled(now: number): NodeState {
     state: 'attention',
     problems: [
       {
-        code: 'unreachable',
+        code: 'no_peers',
         level: 'warning',
         since: now - 20 * MINUTE,
-        title: 'Nobody can dial this node',
-        reason: 'Other nodes tried to connect to it and could not: TCP port 4001 is closed from outside.',
-        remedy:
-          'Open the port in the firewall and forward it on the router. Until then the node takes part, but others do not find it.',
+        title: 'This node has lost its network',
+        reason: 'No bootstrap peer answers.',
+        remedy: 'Check that the other nodes run, their addresses, and the network and firewall on both sides.',
         help: '/docs/run/network',
       },
     ],

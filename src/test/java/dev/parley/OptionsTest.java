@@ -12,7 +12,6 @@ import dev.parley.libp2p.RequestOptions;
 import dev.parley.libp2p.TopicOptions;
 import dev.parley.libp2p.identify.IdentifyOptions;
 import dev.parley.libp2p.kad.KademliaOptions;
-import dev.parley.libp2p.mdns.MdnsOptions;
 import dev.parley.libp2p.peers.RememberOptions;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.yamux.YamuxOptions;
@@ -66,7 +65,6 @@ class OptionsTest {
             IdentifyOptions.DEFAULT,
             KademliaOptions.DEFAULT,
             LinkOptions.PERSON,
-            MdnsOptions.DEFAULT,
             OperatorOptions.NONE,
             RememberOptions.DEFAULT,
             RequestOptions.DEFAULT,

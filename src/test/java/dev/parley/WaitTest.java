@@ -35,8 +35,7 @@ class WaitTest {
           "AheadOfTime.java",
           "SteeredNode.java",
           // These handle a timeout: one adds the output of a process, the other skips the test.
-          "JsProcess.java",
-          "MulticastSocketsTest.java");
+          "JsProcess.java");
 
   @Test
   void no_test_has_its_own_way_to_wait() throws IOException {

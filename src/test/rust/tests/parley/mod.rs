@@ -44,7 +44,6 @@ impl Parley {
             .arg("node")
             .args(["--http", "127.0.0.1:0", "--p2p", "/ip4/127.0.0.1/tcp/0", "--data"])
             .arg(&data)
-            .env("PARLEY_P2P_MDNS", "false")
             .stdout(Stdio::piped())
             .spawn()
             .expect("java runs");

@@ -60,10 +60,10 @@ test('the summary counts offline nodes but not blocked ones, and does not presen
 test('a problem says since when, why and what to do, and the node’s own words are marked as English', async () => {
   await visit('troubled', { locale: 'de-DE' }, async page => {
     const problem = page.getByRole('region', { name: 'Probleme' }).getByRole('listitem');
-    await problem.getByRole('heading', { name: 'Nobody can dial this node' }).waitFor();
+    await problem.getByRole('heading', { name: 'This node has lost its network' }).waitFor();
     await problem.getByText(/^Seit /).waitFor();
-    await problem.locator('[lang="en"]', { hasText: 'TCP port 4001 is closed' }).waitFor();
-    await problem.getByText('Das kannst du tun: Open the port in the firewall').waitFor();
+    await problem.locator('[lang="en"]', { hasText: 'No bootstrap peer answers' }).waitFor();
+    await problem.getByText('Das kannst du tun: Check that the other nodes run').waitFor();
   });
 });
 

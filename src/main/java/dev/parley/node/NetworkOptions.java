@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  * @param bootstrap the first peers to dial, each with its {@code /p2p/…}, which an address of
  *     WebSocket may leave out: see {@link Multiaddr#ofUrl}
  * @param kademlia whether to find more peers by Kademlia
- * @param mdns whether to find peers on the local network, which also makes this node visible there
  * @param rememberPeers whether to save known peers for the next start
  * @param shareLocalAddresses whether to exchange private addresses with peers in public networks
  * @param limits limits of the connections
@@ -42,7 +41,6 @@ public record NetworkOptions(
     WebSocketMode webSocket,
     List<Multiaddr> bootstrap,
     boolean kademlia,
-    boolean mdns,
     boolean rememberPeers,
     boolean shareLocalAddresses,
     ConnectionLimits limits,
@@ -94,7 +92,6 @@ public record NetworkOptions(
           WebSocketMode.AUTO,
           List.of(),
           true,
-          false,
           true,
           false,
           ConnectionLimits.DEFAULT,
@@ -168,7 +165,7 @@ public record NetworkOptions(
 
   /** Whether this node looks for nodes on other machines and dials them, whatever their peer id. */
   public boolean dialsStrangers() {
-    boolean searches = mdns || kademlia && !bootstrap.stream().allMatch(Reach::isLoopback);
+    boolean searches = kademlia && !bootstrap.stream().allMatch(Reach::isLoopback);
     return searches && rules.allowedPeers().isEmpty();
   }
 
@@ -236,7 +233,6 @@ public record NetworkOptions(
     WebSocketMode webSocket = webSocket();
     List<Multiaddr> bootstrap = bootstrap();
     boolean kademlia = kademlia();
-    boolean mdns = mdns();
     boolean rememberPeers = rememberPeers();
     boolean shareLocalAddresses = shareLocalAddresses();
     ConnectionLimits limits = limits();
@@ -252,7 +248,6 @@ public record NetworkOptions(
           webSocket,
           bootstrap,
           kademlia,
-          mdns,
           rememberPeers,
           shareLocalAddresses,
           limits,

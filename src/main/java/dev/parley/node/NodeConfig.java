@@ -78,6 +78,7 @@ public record NodeConfig(
           "http.limits.address_streams",
           "http.limits.ip_streams",
           "p2p.connections",
+          "p2p.mdns",
           "p2p.shared_networks",
           "store.flush_interval",
           "store.queue",

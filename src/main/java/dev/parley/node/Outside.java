@@ -73,7 +73,7 @@ public final class Outside {
     if (!network.announce().stream().allMatch(Reach::isLoopback)) {
       return "p2p.announce is set";
     }
-    return network.mdns() ? "p2p.mdns is on" : null;
+    return null;
   }
 
   /**

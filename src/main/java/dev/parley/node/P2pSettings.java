@@ -32,7 +32,6 @@ final class P2pSettings {
         settings.choice("p2p.websocket", defaults.webSocket(), WebSocketMode.class),
         table.addresses("bootstrap", defaults.bootstrap(), NetworkOptions::bootstrapPeer),
         settings.flag("p2p.kademlia", defaults.kademlia()),
-        settings.flag("p2p.mdns", defaults.mdns()),
         settings.flag("p2p.remember_peers", defaults.rememberPeers()),
         settings.flag("p2p.share_local_addresses", defaults.shareLocalAddresses()),
         table.limits(),

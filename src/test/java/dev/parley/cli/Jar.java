@@ -96,7 +96,6 @@ public final class Jar {
     builder.environment().remove("JAVA_TOOL_OPTIONS");
     // Tests run beside each other, and beside nodes of this machine.
     builder.environment().put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
-    builder.environment().put("PARLEY_P2P_MDNS", "false");
     // A kept key would outlive its test.
     builder.environment().put("PARLEY_KEEP_KEY", "0");
     builder.environment().put(UnpackedRocksDb.VARIABLE, UnpackedRocksDb.DIRECTORY.toString());

@@ -87,8 +87,7 @@ final class JarNetwork implements AutoCloseable {
   /** Starts an embedded node whose clock is ahead of the others'. */
   void embed(int index, Duration ahead) throws Exception {
     Place place = places.get(index);
-    Map<String, String> flags =
-        Map.of("http.port", "0", "p2p.mdns", "false", "data", place.data.toString());
+    Map<String, String> flags = Map.of("http.port", "0", "data", place.data.toString());
     Path noSettings = Files.writeString(directory.resolve("empty.toml"), "");
     ParleyOptions options = NodeConfig.load(noSettings, environment(place), flags).options();
     InstantSource clock = InstantSource.offset(InstantSource.system(), ahead);

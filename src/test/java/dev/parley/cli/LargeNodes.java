@@ -82,7 +82,6 @@ final class LargeNodes {
     environment.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/" + FreePort.next());
     environment.put("PARLEY_P2P_BOOTSTRAP", bootstrap);
     environment.put("PARLEY_P2P_REMEMBER_PEERS", "false");
-    environment.put("PARLEY_P2P_MDNS", "false");
     return JarNode.small(data, environment, "127.0.0.1:0");
   }
 

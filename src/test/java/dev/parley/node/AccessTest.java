@@ -65,8 +65,7 @@ class AccessTest {
     "http.trust_forwarded_for, true",
     "http.url, https://chat.example.org",
     "p2p.listen, '/ip4/127.0.0.1/tcp/1,/ip6/::/tcp/1'",
-    "p2p.announce, /dns4/chat.example.org/tcp/4001",
-    "p2p.mdns, true"
+    "p2p.announce, /dns4/chat.example.org/tcp/4001"
   })
   void a_setting_that_lets_other_machines_in_is_named_as_the_reason(String name, String value) {
     assertThat(Outside.exposure(settings(Map.of(name, value))).reason()).contains(name);

@@ -61,7 +61,7 @@ class IgnoredSettingsTest {
     "http.limits.ip_connections=5, http.trust_forwarded_for=true, roles=store",
     "backup.interval=1h, roles=store, backup.directory=b",
     "backup.directory=b, roles=demos-signaling, roles=store",
-    "p2p.mdns=true, roles=store, 'roles=store,p2p'",
+    "p2p.kademlia=false, roles=store, 'roles=store,p2p'",
     "demos.signaling.register_mode=strict, roles=store, roles=demos-signaling",
     "demos.l2ps.networks=net, roles=demos-signaling, roles=demos-l2ps",
     "demos.mail.keep_days=1, roles=store, roles=demos-signaling"
@@ -100,7 +100,8 @@ class IgnoredSettingsTest {
     HexSecretFile.create(secret, new byte[32]);
     String cluster = "cluster.enabled=true cluster.secret_file=" + secret;
 
-    assertThat(ignored(Access.PRIVATE, cluster + " roles=http p2p.mdns=true backup.directory=b"))
+    assertThat(
+            ignored(Access.PRIVATE, cluster + " roles=http p2p.kademlia=false backup.directory=b"))
         .isEmpty();
   }
 

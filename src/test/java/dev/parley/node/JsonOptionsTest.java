@@ -26,14 +26,14 @@ class JsonOptionsTest {
                 "data", "chat",
                 "roles", JsonArray.of("store", "http"),
                 "http", JsonObject.of("port", 8080, "limits", Map.of("ip_rate", 5)),
-                "p2p.mdns", true,
+                "p2p.kademlia", false,
                 "store", JsonObject.of("retention_days", 90)));
 
     assertThat(options.keyFile()).isEqualTo(Path.of("chat", "node.key"));
     assertThat(options.roles()).isEqualTo(Set.of(NodeRole.STORE, NodeRole.HTTP));
     assertThat(options.http().port()).isEqualTo(8080);
     assertThat(options.http().perIp().perSecond()).isEqualTo(5);
-    assertThat(options.network().mdns()).isTrue();
+    assertThat(options.network().kademlia()).isFalse();
     assertThat(options.store().retention()).isEqualTo(Duration.ofDays(90));
   }
 

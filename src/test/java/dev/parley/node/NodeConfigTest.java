@@ -143,7 +143,6 @@ class NodeConfigTest {
             websocket = "off"
             bootstrap = ["/dns4/b.example/tcp/22/p2p/%1$s"]
             kademlia = false
-            mdns = true
             remember_peers = false
             share_local_addresses = true
             connections_per_address = 23
@@ -222,7 +221,6 @@ class NodeConfigTest {
         NetworkOptions.WebSocketMode.OFF,
         List.of(Multiaddr.parse("/dns4/b.example/tcp/22").withPeer(peer)),
         false,
-        true,
         false,
         true,
         ConnectionLimits.DEFAULT.withPerAddress(23),
@@ -272,7 +270,6 @@ class NodeConfigTest {
         "P2P_BOOTSTRAP|/dns4/node.example/tcp/4001/p2p/nobody",
         "P2P_BOOTSTRAP|/p2p/16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW",
         "P2P_KADEMLIA|on",
-        "P2P_MDNS|1",
         "P2P_REMEMBER_PEERS|``",
         "P2P_SHARE_LOCAL_ADDRESSES|no",
         "P2P_CONNECTIONS_PER_ADDRESS|0",

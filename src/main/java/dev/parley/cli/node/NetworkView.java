@@ -251,15 +251,6 @@ final class NetworkView {
                 number(discovery, "known"),
                 number(discovery, "routing_table"),
                 discovery.getString("mode")));
-    line("reach   " + reachability(discovery.getString("reachability")));
-  }
-
-  private static String reachability(String found) {
-    return switch (found) {
-      case "reachable" -> "peers can dial this node";
-      case "unreachable" -> "peers cannot dial this node";
-      default -> "not known whether peers can dial this node";
-    };
   }
 
   private static String number(JsonObject object, String field) {

@@ -1,21 +1,11 @@
 package dev.parley.node.peers;
 
-import static dev.parley.libp2p.autonat.AutoNat.Reachability.UNKNOWN;
-
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.HostOptions;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerListener;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.autonat.AutoNat;
 import dev.parley.libp2p.kad.Kademlia;
 import dev.parley.libp2p.kad.KademliaMode;
-import dev.parley.libp2p.mdns.Multicast;
-import dev.parley.libp2p.mdns.MulticastSockets;
-import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.peers.PeersFile;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.peers.RememberOptions;
@@ -30,11 +20,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
- * Finds peers: the bootstrap peers of the settings, those of the last run, those on the local
- * network (mDNS), and those that other peers know (Kademlia). For the host's loop only.
+ * Finds peers: the bootstrap peers of the settings, those of the last run, and those that other
+ * peers know (Kademlia). For the host's loop only.
  */
 final class Discovery implements PeerListener {
 
@@ -48,7 +37,6 @@ final class Discovery implements PeerListener {
    * @param bootstrapConnected connected bootstrap peers
    * @param tableSize peers in the routing table of Kademlia
    * @param mode the mode in Kademlia; null if it is off
-   * @param reachability whether peers could dial this node
    */
   record Stats(
       int known,
@@ -57,8 +45,7 @@ final class Discovery implements PeerListener {
       int bootstrapPeers,
       int bootstrapConnected,
       int tableSize,
-      KademliaMode mode,
-      AutoNat.Reachability reachability) {}
+      KademliaMode mode) {}
 
   /** The maximum time that a slow disk can delay the shutdown. */
   private static final long MAX_WRITE_MILLIS = 5_000;
@@ -70,8 +57,6 @@ final class Discovery implements PeerListener {
   private final Kademlia kademlia;
   private final PeerFinder finder;
   private RememberedPeers remembered;
-  private LocalPeers local;
-  private AutoNat autoNat;
   private Future<Void> closed;
 
   private Discovery(Host host, NetworkOptions options) {
@@ -79,7 +64,7 @@ final class Discovery implements PeerListener {
     reachability = new Reachability(host, options);
     kademlia =
         options.kademlia()
-            ? Kademlia.start(host, options.kademliaOptions().withMode(reachability.mode(UNKNOWN)))
+            ? Kademlia.start(host, options.kademliaOptions().withMode(reachability.mode()))
             : null;
     finder = kademlia == null ? null : PeerFinder.start(host, kademlia);
     host.addListener(this);
@@ -87,7 +72,7 @@ final class Discovery implements PeerListener {
     isolation = IsolationWarning.watch(host, bootstrap, IsolationWarning.DELAY_MILLIS);
   }
 
-  /** Starts the parts that need neither a disk nor a local network. */
+  /** Starts the parts that need no disk. */
   static Discovery start(Host host, NetworkOptions options) {
     Discovery discovery = new Discovery(host, options);
     if (discovery.kademlia != null) {
@@ -103,30 +88,17 @@ final class Discovery implements PeerListener {
    * @param data the directory of the file with the known peers
    */
   static Discovery start(Host host, NetworkOptions options, Path data, Vertx vertx) {
-    Discovery discovery =
-        start(
-            host, options, data, disk(vertx), () -> MulticastSockets.open((VertxLoop) host.loop()));
-    PrivateKey dialKey = PrivateKey.generate(KeyType.ED25519, host.loop().random());
-    Libp2p.host(vertx, HostOptions.of(dialKey)).onSuccess(discovery::dialBack);
-    return discovery;
+    return start(host, options, data, disk(vertx));
   }
 
   /**
    * Starts everything that the options enable, on any loop.
    *
    * @param disk runs blocking tasks in order on another thread
-   * @param lan opens the multicast socket
    */
-  static Discovery start(
-      Host host,
-      NetworkOptions options,
-      Path data,
-      Executor disk,
-      Supplier<Future<Multicast>> lan) {
+  static Discovery start(Host host, NetworkOptions options, Path data, Executor disk) {
     Discovery discovery = start(host, options);
-    if (options.mdns()) {
-      discovery.local = LocalPeers.start(host, lan.get());
-    }
+
     if (options.rememberPeers()) {
       // Without the role of the store, nothing else has created the directory.
       disk.execute(() -> NodeFiles.requireDirectory(data));
@@ -147,28 +119,13 @@ final class Discovery implements PeerListener {
             });
   }
 
-  private void dialBack(Host dialler) {
-    if (closed != null) {
-      dialler.close();
-      return;
-    }
-    autoNat = AutoNat.start(host, dialler, this::updateMode);
-  }
-
   @Override
   public void connected(Connection connection) {
     reachability.connected(connection);
-    updateMode();
-  }
 
-  private void updateMode() {
     if (kademlia != null) {
-      kademlia.mode(reachability.mode(foundByPeers()));
+      kademlia.mode(reachability.mode());
     }
-  }
-
-  private AutoNat.Reachability foundByPeers() {
-    return autoNat == null ? UNKNOWN : autoNat.reachability();
   }
 
   Stats stats() {
@@ -180,8 +137,7 @@ final class Discovery implements PeerListener {
         bootstrap.size(),
         bootstrap.connectedCount(),
         kademlia == null ? 0 : kademlia.tableSize(),
-        kademlia == null ? null : kademlia.mode(),
-        foundByPeers());
+        kademlia == null ? null : kademlia.mode());
   }
 
   /** Whether a peer on another machine is connected that no operator has named. */
@@ -215,12 +171,7 @@ final class Discovery implements PeerListener {
       host.removeListener(this);
       isolation.close();
       bootstrap.close();
-      if (local != null) {
-        local.close();
-      }
-      if (autoNat != null) {
-        autoNat.close();
-      }
+
       if (kademlia != null) {
         finder.close();
         kademlia.close();

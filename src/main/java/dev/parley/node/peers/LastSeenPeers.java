@@ -50,7 +50,7 @@ final class LastSeenPeers implements PeerListener {
     }
   }
 
-  /** Skips peers that exchange no records, such as the throwaway identity of an AutoNAT dial. */
+  /** Skips peers that exchange no records, such as a client that only queries Kademlia. */
   @Override
   public void disconnected(PeerId peer) {
     if (syncing.remove(peer) || verifier.peerBytes().contains(peer.toString())) {

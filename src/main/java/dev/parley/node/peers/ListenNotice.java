@@ -39,7 +39,7 @@ record ListenNotice(Level level, String text) {
     options.listenBeyondLoopback().forEach(address -> outside.add(address.toString()));
     if (outside.isEmpty()) {
       if (access == Access.OPEN && options.dialsStrangers()) {
-        return ofDialling(options);
+        return ofDialling();
       }
       ListenNotice notice = ofLoopback(options);
       if (notice.level != Level.INFO) {
@@ -61,13 +61,11 @@ record ListenNotice(Level level, String text) {
         "other nodes can connect through " + where + "; only the nodes " + who + " get in");
   }
 
-  private static ListenNotice ofDialling(NetworkOptions options) {
+  private static ListenNotice ofDialling() {
     return new ListenNotice(
         Level.WARN,
         "p2p.listen has no address for other machines, but this node dials any node that it finds"
-            + " through "
-            + (options.mdns() ? "p2p.mdns" : "p2p.bootstrap and Kademlia")
-            + ". That node "
+            + " through p2p.bootstrap and Kademlia. That node "
             + RISK);
   }
 
@@ -82,13 +80,7 @@ record ListenNotice(Level level, String text) {
               + " on this machine forwards to it, other nodes cannot connect: "
               + HOW_TO_LISTEN);
     }
-    if (options.mdns()) {
-      return new ListenNotice(
-          Level.WARN,
-          "p2p.mdns is on, but this node listens for peers on loopback only. Nodes on the"
-              + " local network cannot find it: "
-              + HOW_TO_LISTEN);
-    }
+
     return new ListenNotice(
         Level.INFO,
         "only nodes on this machine can connect to this one. To let in others, " + HOW_TO_LISTEN);

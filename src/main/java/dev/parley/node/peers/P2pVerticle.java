@@ -288,12 +288,10 @@ public final class P2pVerticle extends VerticleBase {
   private NetworkState.Discovery known() {
     Discovery.Stats stats = discovery.stats();
     String mode = stats.mode() == null ? "off" : stats.mode().name().toLowerCase(Locale.ROOT);
-    String reachable = stats.reachability().name().toLowerCase(Locale.ROOT);
     return new NetworkState.Discovery(
         stats.known(),
         stats.tableSize(),
         mode,
-        reachable,
         isOpenToStrangers(),
         warnings(),
         discovery.bootstrap().states(),

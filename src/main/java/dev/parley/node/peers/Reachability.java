@@ -3,7 +3,6 @@ package dev.parley.node.peers;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.autonat.AutoNat;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.NetworkOptions;
@@ -11,9 +10,8 @@ import java.util.List;
 
 /**
  * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
- * name an address or a URL, its network is private, a peer has connected from outside, or peers
- * have dialled it on request (AutoNAT). Until AutoNAT has a result, a public address of the machine
- * is enough.
+ * name an address or a URL, its network is private, a peer has connected from outside, or the
+ * machine has a public address.
  */
 final class Reachability {
 
@@ -43,21 +41,15 @@ final class Reachability {
         && host.addresses().stream().anyMatch(own -> local.host().equals(own.host()));
   }
 
-  /** Chooses the mode, given the result of AutoNAT. */
-  KademliaMode mode(AutoNat.Reachability found) {
+  KademliaMode mode() {
     boolean announces =
         !options.announce().isEmpty() || host.addresses().stream().anyMatch(Multiaddr::isWebSocket);
     boolean listens = !options.listen().isEmpty() || announces;
     if (isOnLoopbackWithRemotePeers()) {
       return KademliaMode.CLIENT;
     }
-    boolean isReachable =
-        switch (found) {
-          case REACHABLE -> true;
-          case UNREACHABLE -> wasReached;
-          case UNKNOWN -> wasReached || hasPublicAddress;
-        };
-    boolean serves = announces || isReachable || isInPrivateNetwork();
+
+    boolean serves = announces || wasReached || hasPublicAddress || isInPrivateNetwork();
     return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
   }
 

@@ -39,8 +39,7 @@ class NetworkViewTest {
                     0 rejected, 1 ignored, 0 dropped; commits p50 0.9ms, p99 14ms
             sync    30 sessions, 0 failed; 2 records in, 5 out, 0 refused; 51kB, 61 trips
             files   2 incomplete, 30MB missing; 700kB in, 50kB out, 0 wrong pieces
-            known   4 peers, 3 in the routing table; kademlia: server
-            reach   peers can dial this node"""
+            known   4 peers, 3 in the routing table; kademlia: server"""
                 .formatted(NAME));
   }
 
@@ -134,7 +133,7 @@ class NetworkViewTest {
                "round_trips": 61, "signature_checks": 92},
               "files": {"missing": 2, "missing_bytes": 30000000, "fetched_bytes": 700000,
                "served_bytes": 50000, "wrong_pieces": 0},
-              "discovery": {"known": 4, "routing_table": 3, "mode": "server", "reachability": "reachable"}}}
+              "discovery": {"known": 4, "routing_table": 3, "mode": "server"}}}
             """
                 .formatted(NAME, NAME))
         .put("peers", count)

@@ -42,8 +42,7 @@ class PublicMetricsAttackTest {
             List.of(),
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
-            new NetworkState.Discovery(
-                0, 0, "off", "unknown", false, warnings, List.of(), List.of()),
+            new NetworkState.Discovery(0, 0, "off", false, warnings, List.of(), List.of()),
             NetworkState.Files.NONE);
     try (TestNode node = TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics())) {
       node.network().says(state);

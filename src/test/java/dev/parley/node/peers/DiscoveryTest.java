@@ -6,14 +6,11 @@ import dev.parley.Copy;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.autonat.AutoNat.Reachability;
 import dev.parley.libp2p.kad.KademliaMode;
-import dev.parley.libp2p.mdns.TestLan;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.node.NetworkOptions;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
-import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +29,6 @@ class DiscoveryTest {
   @TempDir private Path directory;
 
   private final Cluster cluster = new Cluster(1);
-  private final TestLan lan = new TestLan(cluster.time().loop());
   private final Map<Integer, Discovery> discoveries = new LinkedHashMap<>();
 
   /** Starts nodes of which every one but the first knows the first. */
@@ -49,14 +45,7 @@ class DiscoveryTest {
 
   private void discover(Cluster.Node node, NetworkOptions options) {
     Path data = directory.resolve("node" + node.index());
-    discoveries.put(
-        node.index(),
-        Discovery.start(
-            node.host(),
-            options,
-            data,
-            Runnable::run,
-            () -> Future.succeededFuture(lan.join(node.ip()))));
+    discoveries.put(node.index(), Discovery.start(node.host(), options, data, Runnable::run));
   }
 
   private Discovery.Stats stats(int index) {
@@ -204,18 +193,6 @@ class DiscoveryTest {
   }
 
   @Test
-  void nodes_of_a_local_network_find_each_other_if_enabled() {
-    cluster.withAddresses(index -> "192.168.1." + (2 + index));
-    start(
-        3, options -> Copy.with(options, "bootstrap", List.of(), "kademlia", false, "mdns", true));
-    start(1, options -> Copy.with(options, "bootstrap", List.of(), "kademlia", false));
-    cluster.run(MINUTE);
-
-    assertThat(stats(0).connected()).isEqualTo(2);
-    assertThat(stats(3).connected()).isZero();
-  }
-
-  @Test
   void a_full_bootstrap_peer_is_rarely_dialled_by_nodes_with_other_peers() {
     start(2, options -> Copy.with(options, "kademlia", false).withRememberPeers(false));
     cluster.onStart(other -> {}).start(ConnectionSummary.ENOUGH);
@@ -237,10 +214,8 @@ class DiscoveryTest {
     start(5, options -> Copy.with(options, "kademlia", false));
     cluster.run(10 * MINUTE);
 
-    assertThat(stats(0))
-        .isEqualTo(new Discovery.Stats(4, 4, 0, 0, 0, 0, null, Reachability.UNKNOWN));
-    assertThat(stats(4))
-        .isEqualTo(new Discovery.Stats(1, 1, 1, 1, 1, 0, null, Reachability.UNKNOWN));
+    assertThat(stats(0)).isEqualTo(new Discovery.Stats(4, 4, 0, 0, 0, 0, null));
+    assertThat(stats(4)).isEqualTo(new Discovery.Stats(1, 1, 1, 1, 1, 0, null));
   }
 
   /** The others remember nobody, so whoever comes back has to come by himself. */
@@ -411,12 +386,7 @@ class DiscoveryTest {
             node ->
                 discoveries.put(
                     node.index(),
-                    Discovery.start(
-                        node.host(),
-                        NetworkOptions.DEFAULT,
-                        directory,
-                        hanging -> {},
-                        () -> Future.failedFuture("none"))))
+                    Discovery.start(node.host(), NetworkOptions.DEFAULT, directory, hanging -> {})))
         .start(1);
 
     cluster.await(discoveries.get(0).close());

@@ -93,7 +93,7 @@ class ListenNoticeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"p2p.mdns, true", "p2p.bootstrap, /dns4/node.example.org/tcp/4001/p2p/" + PEER})
+  @CsvSource({"p2p.bootstrap, /dns4/node.example.org/tcp/4001/p2p/" + PEER})
   void a_node_on_loopback_that_dials_strangers_gets_a_warning(String name, String value) {
     NetworkOptions options = options(Map.of(name, value));
 
@@ -120,7 +120,7 @@ class ListenNoticeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"p2p.mdns, true", "p2p.announce, /dns4/node.example.org/tcp/4001"})
+  @CsvSource({"p2p.announce, /dns4/node.example.org/tcp/4001"})
   void a_setting_that_needs_an_open_port_gets_a_warning_on_loopback(String name, String value) {
     ListenNotice notice = ofOpen(options(Map.of(name, value)));
 

@@ -220,8 +220,6 @@ public record NetworkState(
    * @param known peers with a known address
    * @param routingTable peers in the routing table of Kademlia
    * @param mode the mode of this node in Kademlia
-   * @param reachability whether peers could dial this node: {@code reachable}, {@code unreachable}
-   *     or {@code unknown}
    * @param openToStrangers whether nodes on other machines may become peers, whatever their peer id
    * @param warnings problems that an operator must solve, at most one for each code
    */
@@ -229,14 +227,13 @@ public record NetworkState(
       int known,
       int routingTable,
       String mode,
-      String reachability,
       boolean openToStrangers,
       List<Warning> warnings,
       List<Bootstrap> bootstrap,
       List<Blocked> blocked) {
 
     public static final Discovery NONE =
-        new Discovery(0, 0, "off", "unknown", false, List.of(), List.of(), List.of());
+        new Discovery(0, 0, "off", false, List.of(), List.of(), List.of());
 
     public Discovery {
       warnings = List.copyOf(warnings);

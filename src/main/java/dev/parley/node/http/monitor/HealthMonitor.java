@@ -64,7 +64,6 @@ public final class HealthMonitor {
     if (!now.networkAnswers()) {
       found.add(Finding.of(Code.P2P_SILENT, "So it is unknown which other nodes are connected."));
     }
-    NetworkChecks.reachability(now.network(), found);
     NetworkChecks.strangers(now.network(), found);
     NetworkChecks.peers(now, peers(), found);
     NetworkChecks.forgedRecords(counts.forgedRecords(), found);

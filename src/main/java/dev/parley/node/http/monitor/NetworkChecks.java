@@ -6,16 +6,11 @@ import dev.parley.node.http.monitor.Problem.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Looks for problems between this node and its peers. */
 final class NetworkChecks {
 
   private static final long LONG_MS = TimeUnit.MINUTES.toMillis(5);
-  private static final Pattern WEB_SOCKET = Pattern.compile("/tcp/\\d+/(tls|wss?)(/|$)");
-  private static final Pattern PORT = Pattern.compile("/tcp/(\\d{1,5})");
-  private static final Pattern LOOPBACK = Pattern.compile("^/ip4/127\\.|^/ip6/::1/");
 
   private NetworkChecks() {}
 
@@ -28,24 +23,6 @@ final class NetworkChecks {
                   + " such peer can copy names, groups, channels and who writes to whom, and fill"
                   + " the disk."));
     }
-  }
-
-  static void reachability(NetworkState state, List<Finding> found) {
-    // A node that listens on loopback, or not at all, is unreachable on purpose. Peers test only
-    // TCP ports, which a node with a WebSocket address does not need.
-    if (state.addresses().stream().allMatch(LOOPBACK.asPredicate())
-        || state.addresses().stream().anyMatch(WEB_SOCKET.asPredicate())
-        || !state.discovery().reachability().equals("unreachable")) {
-      return;
-    }
-    Matcher port = PORT.matcher(state.addresses().get(0));
-    long number = port.find() ? Long.parseLong(port.group(1)) : 0;
-    found.add(
-        new Finding(
-            Code.UNREACHABLE,
-            "Other nodes tried to connect to it and could not: TCP port %d is closed from outside."
-                .formatted(number),
-            Map.of("port", number)));
   }
 
   static void peers(Observation now, List<PeerView> peers, List<Finding> found) {

@@ -43,10 +43,7 @@ public final class NetworkJson {
     NetworkState.Discovery discovery = state.discovery();
     json.name("discovery").object().field("known", discovery.known());
     json.field("routing_table", discovery.routingTable());
-    return json.field("mode", discovery.mode())
-        .field("reachability", discovery.reachability())
-        .end()
-        .end();
+    return json.field("mode", discovery.mode()).end().end();
   }
 
   private void peer(JsonWriter json, Peer peer, boolean named) {

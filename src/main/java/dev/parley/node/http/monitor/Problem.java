@@ -186,12 +186,6 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Requests failed by a fault of the node",
         "This is a bug. Please report it, with the report of this page and the node's log.",
         "run/problems#report-a-bug"),
-    UNREACHABLE(
-        Level.WARNING,
-        "Nobody can dial this node",
-        "Open the port in the firewall and forward it on the router. Until then the node takes"
-            + " part, but others do not find it.",
-        "run/network#behind-a-router"),
     CATCHING_UP(
         Level.NOTE,
         "The node is still fetching messages",

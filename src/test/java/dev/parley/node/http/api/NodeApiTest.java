@@ -102,8 +102,7 @@ class NodeApiTest {
             "{\"missing\":2,\"missing_bytes\":3000000,\"fetched_bytes\":700000,"
                 + "\"served_bytes\":50000,\"wrong_pieces\":1}");
     assertThat(network.getJsonObject("discovery").encode())
-        .isEqualTo(
-            "{\"known\":4,\"routing_table\":3,\"mode\":\"server\",\"reachability\":\"reachable\"}");
+        .isEqualTo("{\"known\":4,\"routing_table\":3,\"mode\":\"server\"}");
   }
 
   @Test

@@ -14,7 +14,6 @@ import dev.parley.node.http.monitor.Problem.Code;
 import dev.parley.node.http.server.Incidents;
 import dev.parley.protocol.Domain;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,6 @@ class HealthMonitorTest {
   private List<Warning> warnings = List.of();
   private Incidents incidents = new Incidents(0, 0, 0, 0);
   private boolean catchingUp;
-  private String reachability = "reachable";
   private List<Peer> peers = List.of();
   private long silentMs;
 
@@ -53,26 +51,25 @@ class HealthMonitorTest {
     observe();
     now += MINUTE;
     long began = now;
-    reachability = "unreachable";
+    warnings = List.of(new Warning(Warning.Code.NO_PEERS, "no peer answers"));
     observe();
     now += HOUR;
     observe();
     Problem problem = monitor.problems().get(0);
-    assertThat(problem.code()).isEqualTo(Code.UNREACHABLE);
+    assertThat(problem.code()).isEqualTo(Code.NO_PEERS);
     assertThat(problem.sinceMs()).isEqualTo(began);
-    assertThat(problem.values()).isEqualTo(Map.of("port", 4001L));
     assertThat(monitor.state()).isEqualTo("attention");
-    reachability = "reachable";
+    warnings = List.of();
     observe();
     assertThat(monitor.problems()).isEmpty();
   }
 
   @Test
   void a_node_that_refuses_writes_is_failing_and_that_problem_is_listed_first() {
-    reachability = "unreachable";
+    warnings = List.of(new Warning(Warning.Code.NO_PEERS, "no peer answers"));
     refusal = "the disk is nearly full: 100 MiB free, 256 MiB needed";
     observe();
-    assertThat(codes()).containsExactly(Code.NOT_WRITABLE, Code.UNREACHABLE);
+    assertThat(codes()).containsExactly(Code.NOT_WRITABLE, Code.NO_PEERS);
     assertThat(monitor.state()).isEqualTo("failing");
     assertThat(monitor.summary()).startsWith("This node takes no messages. ");
   }
@@ -239,22 +236,6 @@ class HealthMonitorTest {
   }
 
   @Test
-  void a_node_on_loopback_is_not_told_to_open_its_firewall() {
-    address = "/ip4/127.0.0.1/tcp/4001/p2p/x";
-    reachability = "unreachable";
-    observe();
-    assertThat(codes()).isEmpty();
-  }
-
-  @Test
-  void a_node_with_a_websocket_address_needs_no_tcp_port() {
-    address = "/dns/chat.example.org/tcp/443/tls/ws/p2p/x";
-    reachability = "unreachable";
-    observe();
-    assertThat(codes()).isEmpty();
-  }
-
-  @Test
   void a_port_that_is_open_to_every_peer_is_noted() {
     openToStrangers = true;
     observe();
@@ -290,7 +271,7 @@ class HealthMonitorTest {
                 NetworkState.Gossip.NONE,
                 NetworkState.Sync.NONE,
                 new NetworkState.Discovery(
-                    1, 1, "server", reachability, openToStrangers, List.of(), List.of(), List.of()),
+                    1, 1, "server", openToStrangers, List.of(), List.of(), List.of()),
                 NetworkState.Files.NONE),
             true,
             incidents));

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the operator of one of two real local nodes sees during and after an AutoNAT dial-back. */
+/**
+ * What the operator of one of two real local nodes sees during and after the visit of a peer that
+ * exchanges no records.
+ */
 @ExtendWith(VertxExtension.class)
 class TwoNodesStatusTest {
 
@@ -51,7 +54,6 @@ class TwoNodesStatusTest {
     second = network.addNode("second");
     operator = network.client(first, key);
 
-    // AutoNAT dials back from such a host, but only after a timer of 15 seconds.
     PrivateKey throwaway = PrivateKey.generate(KeyType.ED25519, new SecureRandom());
     Multiaddr address = Multiaddr.parse(first.peerAddresses().get(0));
     dialler = await(Libp2p.host(vertx, HostOptions.of(throwaway)));

@@ -1,2 +1,0 @@
-/** Peer discovery on the local network by multicast DNS. */
-package dev.parley.libp2p.mdns;
