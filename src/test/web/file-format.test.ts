@@ -50,8 +50,6 @@ test('a malformed item is ignored, and albums are read as the examples say', () 
       names,
       name,
     );
-  const [old] = decodeFiles(unhex(examples.old_file.control));
-  assert.deepEqual([old!.name, old!.size, old!.isOld], [examples.old_file.name, examples.old_file.size, true]);
 });
 
 test('a file has the thumbnail of the first valid item that names it', () => {

@@ -220,24 +220,6 @@ describe('sending files', () => {
     await chat.discard(sent);
     assert.deepEqual(await heldBy(again), NOTHING_HELD);
   });
-
-  test('a file of an earlier version is shown as gone', async () => {
-    const { ada, id } = await talk();
-    const author = addressOf(ada);
-    await closeTabs(ada);
-    const db = await Database.open(env, databaseOf(ada), () => undefined);
-    const hash = '22'.repeat(32);
-    const item = `0251${'11'.repeat(32)}${hash}00000004${'00'.repeat(12)}61`;
-    const stamp = { id: hash, author, ts: 1, hlc: '1', encrypted: true };
-    await db.withRows((await db.get('chat', id))!.number, rows =>
-      rows.put({ ...stamp, type: 0, text: '', control: Buffer.from(item, 'hex').toString('base64') }, undefined),
-    );
-    db.close();
-
-    const [, chat] = await reloaded(ada, id);
-
-    assert.deepEqual(await settled(chat.file(hash, 0)), { state: 'failed', reason: 'gone' });
-  });
 });
 
 describe('receiving files', () => {

@@ -21,7 +21,6 @@ import { filterOf } from 'engine/store/search/filter';
 import { RowCipher } from 'engine/store/row-cipher';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { Tabs } from 'engine/store/tabs';
-import { upgradeRows } from 'engine/store/upgrade';
 import { lockedVault, newVaultKey } from 'engine/store/vault';
 import { newChat } from 'engine/sync/chats';
 import type { Groups } from 'engine/sync/groups';
@@ -292,44 +291,6 @@ test("an admin's delete erases after 7 days, once the node has confirmed who is 
     (await rows()).map(({ text, erased }) => [text, erased]),
     [['', { admin: BEN }]],
   );
-});
-
-test('the database of version 5 keeps its messages, which get the present sort positions', async context => {
-  const [first, name] = [await device(context), randomUUID()];
-  const kept = message(BEN, { type: TEXT, text: 'kept' });
-  await first.messages.add(CHAT, [kept]);
-  await first.store.tables.account.change('me', () => ({ address: ADA }) as never);
-  const now = await openDB(first.name);
-  const stores = [...now.objectStoreNames].filter(store => !['inventory', 'search', 'signed'].includes(store));
-  const old = await openDB(name, 5, {
-    upgrade(db) {
-      for (const from of stores.map(store => now.transaction(store).store)) {
-        const to = db.createObjectStore(from.name, { keyPath: from.keyPath, autoIncrement: from.autoIncrement });
-        for (const index of from.indexNames) to.createIndex(index, index, { unique: from.index(index).unique });
-      }
-    },
-  });
-  for (const store of stores)
-    for (const key of await now.getAllKeys(store)) {
-      const row = await now.get(store, key);
-      await old.put(
-        store,
-        row.order ? { ...row, order: row.order.slice(0, -8) } : row,
-        store.startsWith('key') ? key : undefined,
-      );
-    }
-  [now, old].forEach(db => db.close());
-  const { db, number, store, rows } = await device(context, { name });
-
-  await upgradeRows(store);
-
-  assert.deepEqual(
-    (await rows()).map(({ text }) => text),
-    ['kept'],
-  );
-  assert.deepEqual(await db.messagesBefore(number, orderOf(kept), 1), []);
-  assert.deepEqual(await indexOf(name), [[orderOf(kept), filterOf(kept)]]);
-  assert.deepEqual([await db.needsUpgrade(), store.tables.chat.get(CHAT)!.unread], [false, 1]);
 });
 
 /** What the keys of now open of rows that a browser has left behind in its files. */

@@ -117,8 +117,6 @@ export class Device {
       this.user.peek()?.stop();
       this.user.value = undefined;
     }
-    if (await this.db.needsUpgrade()) await (await import('./store/upgrade')).upgradeRows(this.store);
-    if ('secrets' in stored.peek()!) await (await import('./store/one-secret')).keepOneSecret(this.store);
     if (stored.peek()!.carryOver)
       await (await import('./features/succession/carry-over')).carryOver(this.store, this.env);
     const account = stored.peek();

@@ -5,8 +5,8 @@ import { isName } from './names';
 
 const PREFIX = Uint8Array.of(0xe2, 0xe1);
 const FORM = 3;
+const LENGTH_BYTES = 2;
 /** What the forms 1 and 2 have before their items. Their number is also the size of an item's length. */
-const EARLIER_HEAD_BYTES = 36;
 const NAME = 1;
 const PICTURE = 2;
 const BOT = 3;
@@ -23,8 +23,6 @@ export interface Identity {
   readonly key?: Uint8Array | undefined;
   /** All other items. */
   readonly items: readonly Item[];
-  /** An earlier version has published it. Only its name and picture count. */
-  readonly isOutdated?: boolean | undefined;
 }
 
 export const NO_IDENTITY: Identity = { items: [] };
@@ -32,22 +30,18 @@ export const NO_IDENTITY: Identity = { items: [] };
 /** Parses a blob; undefined if it has another format. An incomplete item at its end is ignored. */
 export function parseIdentity(blob: Uint8Array): Identity | undefined {
   const form = equal(blob.subarray(0, 2), PREFIX) ? blob[2] : undefined;
-  if (form === FORM) {
-    const items = itemsIn(blob.subarray(3), 2);
-    const key = items.find(({ type }) => type === PUBLIC_KEY)?.value;
-    return { key: key && isUsable(key) ? key : undefined, items: items.filter(({ type }) => type !== PUBLIC_KEY) };
-  }
-  if ((form !== 1 && form !== 2) || blob.length < 3 + EARLIER_HEAD_BYTES) return undefined;
-  const items = itemsIn(blob.subarray(3 + EARLIER_HEAD_BYTES), form);
-  return { items: items.filter(({ type }) => type < PUBLIC_KEY), isOutdated: true };
+  if (form !== FORM) return undefined;
+  const items = itemsIn(blob.subarray(3));
+  const key = items.find(({ type }) => type === PUBLIC_KEY)?.value;
+  return { key: key && isUsable(key) ? key : undefined, items: items.filter(({ type }) => type !== PUBLIC_KEY) };
 }
 
-function itemsIn(bytes: Uint8Array, lengthBytes: number): Item[] {
+function itemsIn(bytes: Uint8Array): Item[] {
   const reader = new Reader(bytes);
   const items: Item[] = [];
-  while (reader.left > lengthBytes) {
+  while (reader.left > LENGTH_BYTES) {
     const type = reader.uint(1);
-    const length = reader.uint(lengthBytes);
+    const length = reader.uint(LENGTH_BYTES);
     if (length > reader.left) break;
     items.push({ type, value: reader.take(length) });
   }

@@ -2,7 +2,7 @@
 import { MAX_FILES } from '../../file-format';
 import type { Address, MessageId, Time } from '../../model';
 import { concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
-import { decodeFileItem, decodeOldFileItem, type FileItem, withThumbnails } from './files/item';
+import { decodeFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
 
 /** Further mentions in a message stay plain text. */
@@ -11,7 +11,6 @@ export const MAX_MENTIONS = 64;
 /** The types of items. `target` is the message that a text replies to, or that a change changes. */
 export const Item = {
   target: 1,
-  oldFile: 2,
   file: 3,
   thumbnail: 4,
   timer: 5,
@@ -141,10 +140,8 @@ export function decodeMarkup(text: string, control: Uint8Array): Markup {
   return { ...(findItem(control, Item.markdown, 0) && { markdown: true }), ...(mentions.length > 0 && { mentions }) };
 }
 
-/** The files of a text. Malformed items are left out, and the item of earlier versions counts only without others. */
+/** The files of a text. Malformed items are left out. */
 export function decodeFiles(control: Uint8Array): FileItem[] {
   const files = findItems(control, Item.file, MAX_FILES).flatMap(value => decodeFileItem(value) ?? []);
-  return files.length > 0
-    ? withThumbnails(files, findItems(control, Item.thumbnail, MAX_FILES))
-    : findItems(control, Item.oldFile, 1).flatMap(value => decodeOldFileItem(value) ?? []);
+  return withThumbnails(files, findItems(control, Item.thumbnail, MAX_FILES));
 }

@@ -181,11 +181,6 @@ export class Database {
     );
   }
 
-  /** Whether an earlier version has stored the rows. */
-  async needsUpgrade(): Promise<boolean> {
-    return (await this.db.get('upgrades', 'messages')) === true;
-  }
-
   /**
    * A message of a chat, also by the id of another attempt to send it. That of another chat is not found, since a reply
    * can name any id.

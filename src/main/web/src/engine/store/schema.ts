@@ -93,22 +93,11 @@ export interface Schema extends DBSchema {
   keyFile: { key: typeof CURRENT; value: Blob | Uint8Array };
   keyState: { key: typeof CURRENT; value: KeyState };
   lock: { key: string; value: Lock };
-  /** The steps of an upgrade that need the vault, until they are done. */
-  upgrades: { key: 'messages'; value: true };
 }
 
 export const CURRENT = 'current';
 export const SEALED_STORES = ['documents', 'messages', 'changes', 'search', 'signed'] as const;
-export const STORES = [
-  ...SEALED_STORES,
-  'inventory',
-  'held',
-  'pieces',
-  'keyFile',
-  'keyState',
-  'lock',
-  'upgrades',
-] as const;
+export const STORES = [...SEALED_STORES, 'inventory', 'held', 'pieces', 'keyFile', 'keyState', 'lock'] as const;
 
 export type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
 
@@ -123,11 +112,10 @@ export interface Write {
 
 type UpgradeTransaction = IDBPTransaction<Schema, (typeof STORES)[number][], 'versionchange'>;
 
-/** @param from the version before the whole upgrade; 0 for a new database */
-type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction, from: number) => void;
+type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction) => void;
 
 /** The oldest version that is upgraded. */
-const OLDEST = 5;
+const OLDEST = 8;
 
 /** The first step creates the oldest version, and each other leads to the next. To change the layout, add one. */
 const STEPS: readonly Step[] = [
@@ -144,25 +132,13 @@ const STEPS: readonly Step[] = [
     const held = db.createObjectStore('held', { keyPath: 'number', autoIncrement: true });
     held.createIndex('name', 'name', { unique: true });
     held.createIndex('unsent', 'unsent');
-    for (const name of ['pieces', 'keyFile', 'keyState', 'lock', 'upgrades'] as const) db.createObjectStore(name);
-  },
-  (db, tx, from) => {
+    for (const name of ['pieces', 'keyFile', 'keyState', 'lock'] as const) db.createObjectStore(name);
+
     db.createObjectStore('inventory', { keyPath: ['chat', 'order'] }).createIndex('invalid', 'invalid');
     const signed = db.createObjectStore('signed', { keyPath: 'tag' });
     signed.createIndex('ts', 'ts');
     signed.createIndex('slot', 'slot');
-    if (from > 0) void tx.objectStore('upgrades').put(true, 'messages');
-  },
-  // Only a database that an earlier version has created has the store of whole files.
-  (db, tx) => {
-    if (!db.objectStoreNames.contains('files' as never)) return;
-    db.deleteObjectStore('files' as never);
-    tx.objectStore('messages').deleteIndex('file');
-  },
-  // The upgrade of the messages writes each row again, which fills the index.
-  (db, tx, from) => {
     db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
-    if (from > 0) void tx.objectStore('upgrades').put(true, 'messages');
   },
 ];
 
@@ -172,5 +148,5 @@ export const isTooOld = (version: number): boolean => version > 0 && version < O
 
 export function upgrade(db: IDBPDatabase<Schema>, from: number, to: number | null, tx: UpgradeTransaction): void {
   const stepsUpTo = (version: number): number => Math.max(0, version - OLDEST + 1);
-  for (const step of STEPS.slice(stepsUpTo(from), stepsUpTo(to ?? VERSION))) step(db, tx, from);
+  for (const step of STEPS.slice(stepsUpTo(from), stepsUpTo(to ?? VERSION))) step(db, tx);
 }

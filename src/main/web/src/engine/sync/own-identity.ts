@@ -87,7 +87,7 @@ export class OwnIdentity {
     this.isPostponed = network.catching_up;
     if (this.isPostponed) return undefined;
     const { identityTs, madeHere, secret } = this.account;
-    if (!secret || !(identity?.isOutdated || (madeHere && identityTs === 0))) return { code: 'keys_unknown' };
+    if (!secret || !madeHere || identityTs !== 0) return { code: 'keys_unknown' };
     await this.publish(identity ?? NO_IDENTITY);
     return undefined;
   }

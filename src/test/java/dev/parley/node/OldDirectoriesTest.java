@@ -48,8 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class OldDirectoriesTest {
 
-  private static final int FIRST_FORMAT = 9;
-  private static final int FIRST_WITH_DIRECTIVES = 10;
+  private static final int FIRST_FORMAT = 10;
 
   @TempDir Path data;
 
@@ -75,12 +74,10 @@ class OldDirectoriesTest {
     node = await(Parley.create(vertx, TestNetwork.options(data).withClock(clock)));
     try {
       assertThat(node.peerId()).hasToString(value(sample, "node"));
-      assertNetwork(format >= FIRST_WITH_DIRECTIVES ? 4 : 3);
+      assertNetwork();
       assertChats();
       assertFiles();
-      if (format >= FIRST_WITH_DIRECTIVES) {
-        assertDirectives();
-      }
+      assertDirectives();
     } finally {
       await(node.close());
     }
@@ -89,13 +86,13 @@ class OldDirectoriesTest {
     assertThat(SampleMail.read(vertx, data)).containsExactly(SampleMail.LETTER);
   }
 
-  private void assertNetwork(int people) {
+  private void assertNetwork() {
     NetworkClient admin = NetworkClient.of(client(ADA));
     Network network = await(admin.get());
     assertThat(network.name()).isEqualTo("Riverside");
     assertThat(network.settings()).isEqualTo(SampleDirectory.SETTINGS);
     assertThat(network.isAdmin()).isTrue();
-    assertThat(await(admin.colleagues())).hasSize(people);
+    assertThat(await(admin.colleagues())).hasSize(4);
     assertThat(await(client(ADA).identity(BEN.address())).orElseThrow().blob())
         .isEqualTo(SampleDirectory.BENS_IDENTITY);
     assertThatThrownBy(() -> await(client(CEM).conversations(10, null)))

@@ -123,7 +123,7 @@ final class SampleDirectory {
     node.announce(ADA, WITHDRAWN, 0, Duration.ZERO);
   }
 
-  /** Since format 10. Dan's chats are in nobody else's inbox. */
+  /** Dan's chats are in nobody else's inbox. */
   private static void addDirectives(TestNetwork network) {
     network.byRoot(OpType.ADD, DAN.address(), Role.MEMBER, Terms.NONE);
     ParleyClient dan = network.client(network.first(), DAN);

@@ -159,7 +159,7 @@ final class ChatJson {
     if (file.thumbnail() != null) {
       json.put("thumbnail_id", file.thumbnail().id().toHex());
     }
-    return file.isExpired() ? json.put("expired", true) : json.put("file_id", file.id().toHex());
+    return json.put("file_id", file.id().toHex());
   }
 
   private static JsonObject rejected(Rejected rejected) {

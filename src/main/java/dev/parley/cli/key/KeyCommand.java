@@ -153,7 +153,7 @@ public final class KeyCommand extends Command {
   }
 
   private String copy() {
-    // An earlier version kept the secret only beside the file. This writes it into the file.
+    // Opening the storage writes the secret into the file, if an earlier attempt has failed.
     keyFile.account().storage();
     return new String(keyFile.content(), StandardCharsets.UTF_8).strip();
   }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The description of a file that is attached to a message. All of it is its author's claim.
  *
- * @param key decrypts the pieces of the file; empty if it {@link #isExpired}
+ * @param key decrypts the pieces of the file
  * @param id names the file, together with the message's author
  * @param size in bytes, before encryption
  * @param width of a picture or video, otherwise 0
@@ -62,12 +62,6 @@ public record Attachment(
   private static final int THUMBNAIL_ITEM_BYTES = 98;
   private static final int MAX_THUMBNAIL_BYTES = 0xffff;
 
-  /** Earlier versions attached files by this item. */
-  private static final int OLD_ITEM = 2;
-
-  private static final int OLD_FIXED = 80;
-  private static final int OLD_MAX_BYTES = 2 * 1024 * 1024;
-
   /** A long name keeps this many characters at its end, to preserve the file extension. */
   private static final int KEPT_END = 12;
 
@@ -79,7 +73,7 @@ public record Attachment(
   public Attachment {
     if (size < 1 || size > MAX_BYTES) {
       throw new Malformed("size", "must be 1 to " + MAX_BYTES + " bytes");
-    } else if (!key.isEmpty() && key.length() != KEY_BYTES) {
+    } else if (key.length() != KEY_BYTES) {
       throw new Malformed("key", "must be " + KEY_BYTES + " bytes");
     } else if (Math.min(width, height) < 0 || Math.max(width, height) > MAX_SIDE) {
       throw new Malformed("width and height", "must be 0 to " + MAX_SIDE);
@@ -87,9 +81,8 @@ public record Attachment(
       throw new Malformed("milliseconds", "must be 0 to " + MAX_DURATION_MS);
     } else if (preview.length() > MAX_PREVIEW) {
       throw new Malformed("preview", "must be at most " + MAX_PREVIEW + " bytes");
-    } else if (thumbnail != null
-        && (thumbnail.isExpired() || thumbnail.size > MAX_THUMBNAIL_BYTES)) {
-      throw new Malformed("thumbnail", "must have a key, and at most 65535 bytes");
+    } else if (thumbnail != null && thumbnail.size > MAX_THUMBNAIL_BYTES) {
+      throw new Malformed("thumbnail", "must have at most 65535 bytes");
     }
     name = clean(shortened(clean(name)));
   }
@@ -111,13 +104,15 @@ public record Attachment(
   @Internal
   public static List<Attachment> in(Bytes control) {
     List<Item> items = Item.all(control);
-    List<Attachment> files = read(items, ITEM, MAX_FILES);
-    if (files.isEmpty()) {
-      return read(items, OLD_ITEM, 1);
-    }
+
     List<Item> thumbnails =
         items.stream().filter(item -> item.type() == THUMBNAIL_ITEM).limit(MAX_FILES).toList();
-    return files.stream().map(file -> file.withThumbnail(thumbnails)).toList();
+    return items.stream()
+        .filter(item -> item.type() == ITEM)
+        .limit(MAX_FILES)
+        .flatMap(item -> read(item).stream())
+        .map(file -> file.withThumbnail(thumbnails))
+        .toList();
   }
 
   /** With the thumbnail of the first valid item that names this file. */
@@ -141,24 +136,14 @@ public record Attachment(
   /** The ids of all that the nodes store for it: the file, and its thumbnail. */
   @Internal
   public Stream<Hash> storedIds() {
-    if (isExpired()) {
-      return Stream.empty();
-    }
-    return thumbnail == null ? Stream.of(id) : Stream.of(id, thumbnail.id);
-  }
 
-  private static List<Attachment> read(List<Item> items, int type, int limit) {
-    return items.stream()
-        .filter(item -> item.type() == type)
-        .limit(limit)
-        .flatMap(item -> read(item).stream())
-        .toList();
+    return thumbnail == null ? Stream.of(id) : Stream.of(id, thumbnail.id);
   }
 
   private static Optional<Attachment> read(Item item) {
     ByteBuffer in = ByteBuffer.wrap(item.value().view());
     try {
-      return Optional.of(item.type() == ITEM ? read(in) : readOld(in));
+      return Optional.of(read(in));
     } catch (Malformed e) {
       return Optional.empty();
     }
@@ -175,17 +160,6 @@ public record Attachment(
     Bytes preview = Bytes.of(take(in, Byte.toUnsignedInt(in.get())));
     require(in.remaining() <= MAX_NAME);
     return new Attachment(key, id, size, width, height, milliseconds, preview, name(in));
-  }
-
-  private static Attachment readOld(ByteBuffer in) {
-    require(in.remaining() >= OLD_FIXED);
-    Hash sha256 = Hash.of(take(in.position(KEY_BYTES), Hash.LENGTH));
-    long size = Integer.toUnsignedLong(in.getInt());
-    require(size <= OLD_MAX_BYTES);
-    in.position(in.position() + Long.BYTES);
-    int width = Short.toUnsignedInt(in.getShort());
-    int height = Short.toUnsignedInt(in.getShort());
-    return new Attachment(Bytes.EMPTY, sha256, size, width, height, 0, Bytes.EMPTY, name(in));
   }
 
   private static void require(boolean isValid) {
@@ -205,12 +179,10 @@ public record Attachment(
     return Utf8.decode(in.array(), in.position(), in.remaining(), "name");
   }
 
-  /** Encodes this attachment as an item for the control of a message; empty if it is expired. */
+  /** Encodes this attachment as an item for the control of a message. */
   @Internal
   public Bytes toControl() {
-    if (isExpired()) {
-      return Bytes.EMPTY;
-    }
+
     byte[] end = name.getBytes(StandardCharsets.UTF_8);
     ByteBuffer value = ByteBuffer.allocate(FIXED + preview.length() + end.length);
     value.put(key.view()).put(id.view()).putInt((int) size);
@@ -251,17 +223,9 @@ public record Attachment(
     return OUTSIDE.matcher(SPACES.matcher(safe).replaceAll(" ")).replaceAll("");
   }
 
-  /**
-   * Whether an earlier version sent it, in a form that can no longer be fetched. Of other files,
-   * only the node knows whether they have expired.
-   */
-  public boolean isExpired() {
-    return key.isEmpty();
-  }
-
   /** The name and the size, for people: "[harbour.png, 213 KB]". */
   public String label() {
-    return "[" + title() + ", " + (isExpired() ? "expired" : describe(size)) + "]";
+    return "[" + title() + ", " + describe(size) + "]";
   }
 
   /** Its name, or what it claims to be if it has none. */

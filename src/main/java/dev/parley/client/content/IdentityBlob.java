@@ -31,11 +31,6 @@ public record IdentityBlob(List<Item> items) {
   private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
   private static final int FORM = 3;
 
-  /**
-   * Earlier forms have a key of another kind here. Their number is the size of an item's length.
-   */
-  private static final int EARLIER_KEY_BYTES = 36;
-
   /** The identity of a user who has neither a key nor a name. */
   public static final IdentityBlob EMPTY = new IdentityBlob(List.of());
 
@@ -94,17 +89,8 @@ public record IdentityBlob(List<Item> items) {
     ByteBuffer in = ByteBuffer.wrap(blob.view());
     if (form(blob) == FORM) {
       return Optional.of(new IdentityBlob(Item.all(in.position(PREFIX.length + 1), 2)));
-    } else if (!isEarlierForm(blob)) {
-      return Optional.empty();
     }
-    List<Item> items = Item.all(in.position(PREFIX.length + 1 + EARLIER_KEY_BYTES), form(blob));
-    return Optional.of(new IdentityBlob(items.stream().filter(item -> item.type() < KEY).toList()));
-  }
-
-  /** Whether an earlier version has written a blob. Its name and picture count, but not its key. */
-  public static boolean isEarlierForm(Bytes blob) {
-    return (form(blob) == 1 || form(blob) == 2)
-        && blob.length() > PREFIX.length + EARLIER_KEY_BYTES;
+    return Optional.empty();
   }
 
   private static int form(Bytes blob) {

@@ -5,7 +5,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;
 import java.nio.charset.StandardCharsets;
@@ -48,9 +47,7 @@ final class DeviceStateJson {
               one ->
                   contacts.put(Address.parse(one.getKey()), contact((JsonObject) one.getValue())));
       return new DeviceState(
-          json.containsKey("lines")
-              ? earlierSecret(json.getJsonArray("lines"))
-              : secret(json.getJsonObject("secret")),
+          secret(json.getJsonObject("secret")),
           json.getBoolean("recovered", false),
           secret(json.getJsonObject("next")),
           contact(json.getJsonObject("own")),
@@ -61,16 +58,6 @@ final class DeviceStateJson {
         | NullPointerException e) {
       throw new Malformed("the stored state of encryption has another format");
     }
-  }
-
-  /** An earlier version kept chains of secrets. The oldest secret of the present chain stays. */
-  private static UserSecret earlierSecret(JsonArray chains) {
-    return chains.stream()
-        .map(JsonObject.class::cast)
-        .filter(chain -> chain.getLong("ended") == 0)
-        .reduce((older, newer) -> newer)
-        .map(chain -> UserSecret.of(bytes(chain, "secret")))
-        .orElse(null);
   }
 
   private static JsonObject secret(UserSecret secret) {

@@ -185,8 +185,7 @@ public final class OwnKeys {
     // A blob of another format was published on purpose.
     boolean isFree = blob.isEmpty() || IdentityBlob.parse(blob).isPresent();
     boolean isFirst = state.own().keyDigest() == null && isFree && !state.isRecovered();
-    return Optional.ofNullable(state.secret())
-        .filter(secret -> isFirst || IdentityBlob.isEarlierForm(blob));
+    return Optional.ofNullable(state.secret()).filter(secret -> isFirst);
   }
 
   static KeyStatus status(DeviceState state) {

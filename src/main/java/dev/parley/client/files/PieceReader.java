@@ -45,9 +45,7 @@ final class PieceReader {
 
   /** Fetches the list. Call it before the other methods. */
   Future<Void> open() {
-    if (file.isExpired()) {
-      return Future.failedFuture(gone());
-    } else if (download.list != null) {
+    if (download.list != null) {
       return Future.succeededFuture();
     }
     return patiently(node::list)

@@ -70,10 +70,7 @@ public final class ChatStorage {
     requireSqlite();
     DeviceDatabase database =
         new DeviceDatabase(fileBeside(keyFile), new RowCipher(key.privateKey()));
-    return new ChatStorage(
-        database,
-        MAX_FILE_BYTES,
-        keys -> watchKeys.apply(EarlierStorage.takeKeys(keyFile, key, keys)));
+    return new ChatStorage(database, MAX_FILE_BYTES, watchKeys);
   }
 
   private static Path fileBeside(Path keyFile) {
@@ -84,10 +81,7 @@ public final class ChatStorage {
   @Internal
   public static List<Path> filesBeside(Path keyFile) {
     Path file = fileBeside(keyFile);
-    return List.of(
-        file.resolveSibling(file.getFileName() + "-journal"),
-        file,
-        EarlierStorage.fileBeside(keyFile));
+    return List.of(file.resolveSibling(file.getFileName() + "-journal"), file);
   }
 
   private static void requireSqlite() {

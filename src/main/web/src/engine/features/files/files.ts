@@ -37,7 +37,7 @@ const TRIM_MS = 5_000;
 const STEPS = 200;
 
 const partOf = (item: FileItem | undefined, part?: 'thumbnail'): EncryptedFile | undefined =>
-  part ? item?.thumbnail : item?.isOld ? undefined : item;
+  part ? item?.thumbnail : item;
 
 export class Files {
   readonly largest = computed(() => {

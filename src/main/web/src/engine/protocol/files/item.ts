@@ -10,7 +10,6 @@ export const MAX_FILE_BYTES = MAX_PIECES * SLICE_BYTES;
 const MAX_PREVIEW_BYTES = 32;
 const MAX_NAME_BYTES = 146;
 const THUMBNAIL_ITEM_BYTES = 98;
-const MAX_OLD_FILE_BYTES = 2 * 1024 * 1024;
 
 /** What it takes to fetch and decrypt a file or a thumbnail. */
 export interface EncryptedFile {
@@ -24,8 +23,6 @@ export interface EncryptedFile {
 
 export interface FileItem extends Attachment, EncryptedFile {
   readonly thumbnail?: EncryptedFile;
-  /** An earlier version has sent it. Its `id` is the SHA-256 of its bytes, and no node serves it. */
-  readonly isOld?: true;
 }
 
 /** The chat and the author of a message with files. */
@@ -36,7 +33,7 @@ export interface FileContext {
 
 /** All that nodes and devices store for these items. Whatever keeps, sends or deletes files goes by it. */
 export const encryptedFiles = (items: readonly FileItem[]): EncryptedFile[] =>
-  items.flatMap(item => (item.isOld ? [] : item.thumbnail ? [item, item.thumbnail] : [item]));
+  items.flatMap(item => (item.thumbnail ? [item, item.thumbnail] : [item]));
 
 /** What a device stores a file under. It includes the key, so it cannot be linked to a message that was erased. */
 export const heldName = ({ chat, author }: FileContext, { key, id, size }: EncryptedFile): string =>
@@ -134,14 +131,4 @@ export const decodeFileItem = (value: Uint8Array): FileItem | undefined =>
     if (size === 0 || size > MAX_FILE_BYTES || preview.length > MAX_PREVIEW_BYTES || name.length > MAX_NAME_BYTES)
       return undefined;
     return { key, id, size, width, height, milliseconds, preview: base64(preview), name: fileName(fromUtf8(name)) };
-  });
-
-/** A file as earlier versions described it. */
-export const decodeOldFileItem = (value: Uint8Array): FileItem | undefined =>
-  decoding(value, reader => {
-    const [, id, size] = [reader.take(32), hex(reader.take(32)), reader.uint(4)];
-    const [high, , width, height] = [reader.uint(2), reader.take(6), reader.uint(2), reader.uint(2)];
-    if (size === 0 || size > MAX_OLD_FILE_BYTES || high > 0) return undefined;
-    const name = fileName(fromUtf8(reader.rest()));
-    return { key: '', id, isOld: true, name, size, width, height, milliseconds: 0, preview: '' };
   });

@@ -45,7 +45,7 @@ export const idOf = ({ id, local }: Message): string => local ?? id;
 export const isFetchedUnasked = (file: FileItem): boolean =>
   kindOf(file) === 'video'
     ? file.thumbnail !== undefined
-    : !file.isOld && file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
+    : file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
 
 export const postedOf = (message: Message): Posted => ({
   ...message,

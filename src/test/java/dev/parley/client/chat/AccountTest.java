@@ -167,8 +167,7 @@ class AccountTest {
   }
 
   @Test
-  void a_secret_that_an_earlier_version_kept_beside_the_file_is_written_into_it()
-      throws IOException {
+  void a_secret_that_only_the_storage_has_is_written_into_the_file() throws IOException {
     OwnKeys.create(TestStorage.beside(file, open(file).key()).keys(), new SecureRandom());
 
     assertThat(status(file)).isInstanceOf(KeyStatus.Ready.class);

@@ -49,9 +49,9 @@ class IdentityBlobTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"01", "0104", "0104426f62", "01ff426f62"})
+  @ValueSource(strings = {"01", "0100", "010004426f62", "01ffff426f62"})
   void an_item_that_is_cut_short_is_ignored(String end) {
-    IdentityBlob blob = parsed("e2e10100000001" + KEY + "6401aa" + end);
+    IdentityBlob blob = parsed("e2e103" + "640001aa" + end);
     assertThat(blob.items()).containsExactly(new Item(100, hex("aa")));
     assertThat(blob.name()).isEmpty();
   }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
-import dev.parley.client.RecordJson;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.e2ee.KeyStatus.Elsewhere;
 import dev.parley.client.e2ee.KeyStatus.Ready;
@@ -15,12 +14,10 @@ import dev.parley.client.e2ee.KeyStatus.Unpublished;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -218,33 +215,5 @@ class OwnKeysTest {
 
     assertThat(await(alice.client().keys().status())).isInstanceOf(Ready.class);
     assertThat(announced(alice).name()).contains("Alice");
-  }
-
-  @Test
-  void a_device_of_the_earlier_version_keeps_its_oldest_present_secret_and_its_name() {
-    byte[] secret = UserSecret.of(words).bytes();
-    Bytes earlier =
-        Bytes.of(HexFormat.of().parseHex("e2e10100000007" + "11".repeat(32) + "0103416461"));
-    long ts = await(alice.client().plain().putIdentity(earlier)).ts();
-    String state =
-        """
-        {"lines":[{"epoch":1,"secret":"%s","latest":2,"replaced":{"1":5},"ended":9},
-          {"epoch":3,"secret":"%s","latest":7,"replaced":{"6":5},"ended":0}],
-         "own":{"blob":"%s","digest":null,"ts":%d,"checked":%d,"has_key":true,"had_key":true,
-          "plain":false,"recipient":false},"contacts":{},"sent":{},"given":{}}
-        """
-            .formatted(
-                RecordJson.base64(Bytes.of(new byte[32])),
-                RecordJson.base64(Bytes.of(secret)),
-                RecordJson.base64(earlier),
-                ts,
-                ts);
-    TestDevice updated = second(alice);
-    updated.store().update(none -> Bytes.of(state.getBytes(StandardCharsets.UTF_8)));
-
-    assertThat(await(updated.client().keys().status())).isInstanceOf(Ready.class);
-
-    assertThat(announced(alice).name()).contains("Ada");
-    assertThat(fromWords().check()).isInstanceOf(Ready.class);
   }
 }

@@ -114,13 +114,6 @@ class FileVectorsTest {
   }
 
   @Test
-  void a_file_of_an_earlier_version_is_expired_and_never_written() {
-    Attachment old = Attachment.in(hex(VECTORS.get("old_file").get("control"))).get(0);
-    assertThat(old.label()).isEqualTo("[tide table.txt, expired]");
-    assertThat(old.toControl()).isEqualTo(Bytes.EMPTY);
-  }
-
-  @Test
   void an_invalid_description_gives_no_file() {
     for (JsonNode vector : VECTORS.get("not_files")) {
       assertThat(Attachment.in(hex(vector.get(1)))).as(vector.get(0).asText()).isEmpty();

@@ -4,16 +4,12 @@ import static dev.parley.client.store.Chatter.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.cipher.Hkdf;
-import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -102,19 +98,6 @@ class StorageFailureTest {
     ann.gets(storage, bob, Draft.text("first"), NOW - 100_000);
 
     assertThat(ann.reads(storage, bob)).containsExactly("first", "second");
-  }
-
-  @Test
-  void the_secret_of_an_earlier_version_is_taken_over() throws IOException {
-    byte[] nonce = new byte[16];
-    byte[] key = Hkdf.derive(nonce, ann.key().privateKey(), "file", OneTimeCipher.KEY_BYTES);
-    byte[] box = OneTimeCipher.seal(key, nonce, new ByteWriter().sized(SECRET).toBytes().view());
-    Files.write(
-        directory.resolve("old.e2ee"),
-        ByteBuffer.allocate(16 + box.length).put(nonce).put(box).array());
-
-    assertThat(TestStorage.beside(directory.resolve("old"), ann.key()).keys().read())
-        .isEqualTo(SECRET);
   }
 
   /** Another process. Each of its transactions adds a message and counts it in a document. */

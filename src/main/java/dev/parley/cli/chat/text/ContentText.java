@@ -47,10 +47,9 @@ public final class ContentText {
     };
   }
 
-  /** The names and sizes of files, and how to save them unless they have expired. */
+  /** The names and sizes of files, and how to save them . */
   public static String labels(List<Attachment> files, String save) {
-    return files.stream().map(Attachment::label).collect(Collectors.joining(" "))
-        + (files.stream().allMatch(Attachment::isExpired) ? "" : save);
+    return files.stream().map(Attachment::label).collect(Collectors.joining(" ")) + save;
   }
 
   /** A mention, with the reader's own name for the user. */

@@ -2,7 +2,6 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.DatabaseLayout;
 import dev.parley.node.store.db.DatabaseLayout.Family;
-import dev.parley.node.store.db.Migration;
 import dev.parley.node.store.inbox.InboxKeys;
 import dev.parley.protocol.Domain;
 import java.util.List;
@@ -47,11 +46,7 @@ public enum Column implements Family {
   DIGESTS(0);
 
   /** The database of the network's records. A new format needs a migration in the last list. */
-  public static final DatabaseLayout LAYOUT =
-      new DatabaseLayout(
-          10,
-          List.of(values()),
-          List.of(new Migration(9, "add the index of directives", rows -> {})));
+  public static final DatabaseLayout LAYOUT = new DatabaseLayout(10, List.of(values()));
 
   private final int prefixLength;
 
