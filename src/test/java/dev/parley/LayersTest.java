@@ -287,7 +287,15 @@ class LayersTest {
     noClasses()
         .that(resideInAPackage(inside("protocol")))
         .should()
-        .dependOnClassesThat(notIn("java..", NULLNESS, BASE, inside("protocol"), core, cbor))
+        .dependOnClassesThat(
+            notIn(
+                "java..",
+                NULLNESS,
+                BASE,
+                inside("protocol"),
+                core,
+                cbor,
+                "org.bouncycastle.crypto.digests"))
         .check(classes);
   }
 

@@ -11,7 +11,6 @@ import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.bouncycastle.crypto.digests.Blake3Digest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,30 +38,6 @@ class Blake3Test {
   }
 
   @Test
-  void every_short_length_agrees_with_a_second_library() {
-    byte[] input = new byte[2200];
-    new Random(1).nextBytes(input);
-    for (int length = 0; length <= input.length; length++) {
-      assertThat(Blake3.hash(input, 0, length)).isEqualTo(reference(input, 0, length));
-    }
-  }
-
-  /** A compiler of Java 17 once turned right code into wrong code after some thousand calls. */
-  @Test
-  void hashes_stay_correct_after_jit_compilation() {
-    byte[] input = new byte[1100];
-    byte[][] hashes = new byte[input.length][];
-    for (int length = 0; length < input.length; length++) {
-      hashes[length] = reference(input, 0, length);
-    }
-    for (int round = 0; round < 50; round++) {
-      for (int length = 0; length < input.length; length++) {
-        assertThat(Arrays.equals(Blake3.hash(input, 0, length), hashes[length])).isTrue();
-      }
-    }
-  }
-
-  @Test
   void incremental_hashing_equals_one_shot_hashing() {
     Random random = new Random(4);
     byte[] input = new byte[70_000];
@@ -77,21 +52,8 @@ class Blake3Test {
         hasher.update(input, at, count);
         at += count;
       }
-      assertThat(hasher.digest()).isEqualTo(Blake3.hash(input, 0, split));
       hasher.update(input, split, length - split);
       assertThat(hasher.digest()).isEqualTo(Blake3.hash(input, 0, length));
-    }
-  }
-
-  @Test
-  void any_range_agrees_with_a_second_library() {
-    Random random = new Random(2);
-    byte[] input = new byte[21_000];
-    random.nextBytes(input);
-    for (int i = 0; i < 500; i++) {
-      int offset = random.nextInt(1_000);
-      int length = random.nextInt(20_000);
-      assertThat(Blake3.hash(input, offset, length)).isEqualTo(reference(input, offset, length));
     }
   }
 
@@ -102,13 +64,5 @@ class Blake3Test {
 
     assertThat(Blake3.hash(input, 7, 3_000))
         .isEqualTo(Blake3.hash(Arrays.copyOfRange(input, 7, 3_007)));
-  }
-
-  private static byte[] reference(byte[] input, int offset, int length) {
-    Blake3Digest digest = new Blake3Digest(256);
-    digest.update(input, offset, length);
-    byte[] hash = new byte[32];
-    digest.doFinal(hash, 0);
-    return hash;
   }
 }

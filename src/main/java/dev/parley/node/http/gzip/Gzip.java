@@ -5,17 +5,14 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Locale;
-import java.util.zip.CRC32;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /** Compresses responses for clients that accept gzip. */
 public final class Gzip {
-
-  /** The header of RFC 1952: DEFLATE, without a name or a time, from an unknown system. */
-  private static final byte[] HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, (byte) 0xff};
 
   private Gzip() {}
 
@@ -45,8 +42,17 @@ public final class Gzip {
 
   /** For files, which are compressed once. */
   public static Buffer compress(byte[] content) {
+    return compress(content, Deflater.DEFAULT_COMPRESSION);
+  }
+
+  /** For single responses, which are compressed on an event loop. */
+  public static Buffer compressQuickly(byte[] content) {
+    return compress(content, Deflater.BEST_SPEED);
+  }
+
+  private static Buffer compress(byte[] content, int level) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream(content.length / 3);
-    try (GZIPOutputStream gzip = new GZIPOutputStream(compressed, 4_096)) {
+    try (OutputStream gzip = new LeveledStream(compressed, level)) {
       gzip.write(content);
     } catch (IOException impossibleInMemory) {
       throw new UncheckedIOException(impossibleInMemory);
@@ -54,15 +60,12 @@ public final class Gzip {
     return Buffer.buffer(compressed.toByteArray());
   }
 
-  /** For single responses: half a MiB takes an event loop a few milliseconds. */
-  public static Buffer compressQuickly(byte[] content) {
-    ByteBuffer deflated = QuickDeflate.compress(content);
-    CRC32 checksum = new CRC32();
-    checksum.update(content);
-    return Buffer.buffer(HEADER.length + deflated.limit() + 2 * Integer.BYTES)
-        .appendBytes(HEADER)
-        .appendBytes(deflated.array(), 0, deflated.limit())
-        .appendIntLE((int) checksum.getValue())
-        .appendIntLE(content.length);
+  /** The JDK's stream lets only subclasses choose the compression level. */
+  private static final class LeveledStream extends GZIPOutputStream {
+
+    LeveledStream(OutputStream out, int level) throws IOException {
+      super(out, 4_096);
+      def.setLevel(level);
+    }
   }
 }

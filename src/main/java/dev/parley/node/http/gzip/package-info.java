@@ -1,2 +1,2 @@
-/** Compresses responses quickly. */
+/** Compresses responses. */
 package dev.parley.node.http.gzip;
