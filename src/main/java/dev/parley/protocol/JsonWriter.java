@@ -1,67 +1,76 @@
 package dev.parley.protocol;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 
-/** Writes JSON into one growing array; hex, base64 and UTF-8 go straight into it. */
+/** Writes JSON into memory with Jackson's generator, in the API's formats for bytes and numbers. */
 public final class JsonWriter {
 
-  private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+  private static final JsonFactory FACTORY =
+      new JsonFactoryBuilder()
+          .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+          .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+          .build();
 
-  /** Whether a byte needs an escape; a lookup table, since every byte of text is checked. */
-  private static final boolean[] ESCAPED = new boolean[256];
+  private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
-  static {
-    Arrays.fill(ESCAPED, 0, ' ', true);
-    ESCAPED['"'] = true;
-    ESCAPED['\\'] = true;
+  private interface Write {
+    void run() throws IOException;
   }
 
-  private boolean likeJavaScript;
-  private byte[] out;
-  private int size;
-  private boolean comma;
+  private final ByteArrayOutputStream out;
+  private final JsonGenerator generator;
+  private boolean keepsUnpairedSurrogates;
 
   public JsonWriter(int expectedSize) {
-    out = new byte[expectedSize];
+    out = new ByteArrayOutputStream(expectedSize);
+    try {
+      generator = FACTORY.createGenerator(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
-   * A writer that spells strings exactly as JavaScript's JSON.stringify does, because hashes are
-   * made of that text. It has short escapes for \b and \f, and keeps unpaired surrogates.
+   * Returns a writer whose strings are exactly those of JavaScript's JSON.stringify, because that
+   * text is hashed. It escapes unpaired surrogates instead of replacing them.
    */
   public static JsonWriter likeJavaScript(int expectedSize) {
     JsonWriter json = new JsonWriter(expectedSize);
-    json.likeJavaScript = true;
+    json.keepsUnpairedSurrogates = true;
     return json;
   }
 
   public JsonWriter object() {
-    return open('{');
+    return write(generator::writeStartObject);
   }
 
   public JsonWriter end() {
-    return close('}');
+    return write(generator::writeEndObject);
   }
 
   public JsonWriter array() {
-    return open('[');
+    return write(generator::writeStartArray);
   }
 
   public JsonWriter endArray() {
-    return close(']');
+    return write(generator::writeEndArray);
   }
 
-  /** A member's name, which must need no escapes. */
   public JsonWriter name(String name) {
-    openQuote(name.length() + 1);
-    ascii(name);
-    out[size++] = '"';
-    out[size++] = ':';
-    comma = false;
-    return this;
+    return write(() -> generator.writeFieldName(name));
   }
 
   public JsonWriter field(String name, String value) {
@@ -85,54 +94,36 @@ public final class JsonWriter {
   }
 
   public JsonWriter string(String value) {
-    if (!likeJavaScript) {
-      return utf8(value.getBytes(StandardCharsets.UTF_8));
+    return keepsUnpairedSurrogates && UNPAIRED_SURROGATE.matcher(value).find()
+        ? write(() -> generator.writeRawValue(quoteWithSurrogates(value)))
+        : utf8(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * A generator for characters passes all surrogates through, whereas one for bytes escapes pairs
+   * too.
+   */
+  private static String quoteWithSurrogates(String value) throws IOException {
+    StringWriter quoted = new StringWriter();
+    try (JsonGenerator characters = FACTORY.createGenerator(quoted)) {
+      characters.writeString(value);
     }
-    openQuote(value.length());
-    int from = 0;
-    for (int i = 0; i < value.length(); i++) {
-      int one = value.codePointAt(i);
-      if (Character.isSupplementaryCodePoint(one)) {
-        i++;
-      } else if (Character.isSurrogate((char) one)) {
-        escaped(value.substring(from, i).getBytes(StandardCharsets.UTF_8));
-        escape(one);
-        from = i + 1;
-      }
-    }
-    escaped(value.substring(from).getBytes(StandardCharsets.UTF_8));
-    return closeQuote();
+    return UNPAIRED_SURROGATE
+        .matcher(quoted.toString())
+        .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
   }
 
   /** A string that is UTF-8 already. */
   public JsonWriter utf8(byte[] value) {
-    openQuote(value.length);
-    escaped(value);
-    return closeQuote();
+    return write(() -> generator.writeUTF8String(value, 0, value.length));
   }
 
   public JsonWriter hex(Bytes value) {
-    return hex("", value);
+    return write(() -> generator.writeString(value.toHex()));
   }
 
   public JsonWriter address(Address value) {
-    return hex("0x", value);
-  }
-
-  private JsonWriter hex(String prefix, Bytes value) {
-    openQuote(prefix.length() + 2 * value.length());
-    ascii(prefix);
-    // Uses local variables to avoid a field write for each digit: half of a page of messages is
-    // hex.
-    byte[] target = out;
-    int at = size;
-    for (byte b : value.view()) {
-      target[at] = HEX[b >> 4 & 15];
-      target[at + 1] = HEX[b & 15];
-      at += 2;
-    }
-    size = at;
-    return closeQuote();
+    return write(() -> generator.writeString(value.toString()));
   }
 
   public JsonWriter base64(Bytes value) {
@@ -141,160 +132,59 @@ public final class JsonWriter {
 
   /** A decimal string: a number in a JavaScript client would lose bits. */
   public JsonWriter decimal(long value) {
-    openQuote(20);
-    digits(value);
-    return closeQuote();
+    return string(Long.toString(value));
   }
 
   public JsonWriter number(long value) {
-    separate(20);
-    digits(value);
-    comma = true;
-    return this;
+    return write(() -> generator.writeNumber(value));
   }
 
   public JsonWriter number(BigDecimal value) {
-    return literal(value.toPlainString());
+    return write(() -> generator.writeNumber(value.toPlainString()));
   }
 
   public JsonWriter bool(boolean value) {
-    return literal(value ? "true" : "false");
+    return write(() -> generator.writeBoolean(value));
   }
 
   public JsonWriter nullValue() {
-    return literal("null");
+    return write(generator::writeNull);
   }
 
   /** A value that is JSON already. */
   public JsonWriter json(Bytes value) {
-    separate(value.length());
-    copy(value.view(), 0, value.length());
-    comma = true;
-    return this;
+    return write(
+        () -> {
+          // The generator takes no raw bytes, so it writes only the separator.
+          generator.writeRawValue("");
+          generator.flush();
+          out.write(value.view());
+        });
   }
 
   public int size() {
-    return size;
+    return out.size() + generator.getOutputBuffered();
   }
 
-  /** The output. The array may be the writer's own, so nothing may be written after this call. */
+  /** Returns the output. Nothing may be written after this call. */
   public byte[] toBytes() {
-    return size == out.length ? out : Arrays.copyOf(out, size);
+    write(generator::close);
+    return out.toByteArray();
   }
 
   /** The output so far. */
   @Override
   public String toString() {
-    return new String(out, 0, size, StandardCharsets.UTF_8);
+    write(generator::flush);
+    return out.toString(StandardCharsets.UTF_8);
   }
 
-  private JsonWriter literal(String text) {
-    separate(text.length());
-    ascii(text);
-    comma = true;
-    return this;
-  }
-
-  private JsonWriter open(char bracket) {
-    separate(1);
-    out[size++] = (byte) bracket;
-    comma = false;
-    return this;
-  }
-
-  private JsonWriter close(char bracket) {
-    reserve(1);
-    out[size++] = (byte) bracket;
-    comma = true;
-    return this;
-  }
-
-  private void openQuote(int content) {
-    separate(content + 2);
-    out[size++] = '"';
-  }
-
-  private JsonWriter closeQuote() {
-    out[size++] = '"';
-    comma = true;
-    return this;
-  }
-
-  /**
-   * Reserves room for a value of {@code length} bytes, and writes a comma first if one is needed.
-   */
-  private void separate(int length) {
-    reserve(length + 1);
-    if (comma) {
-      out[size++] = ',';
-    }
-  }
-
-  /** Writes the escaped content of a string, and reserves room for the closing quote. */
-  private void escaped(byte[] value) {
-    reserve(value.length + 1);
-    int plain = 0;
-    for (int i = 0; i < value.length; i++) {
-      if (ESCAPED[value[i] & 0xff]) {
-        copy(value, plain, i);
-        escape(value[i]);
-        reserve(value.length - i);
-        plain = i + 1;
-      }
-    }
-    copy(value, plain, value.length);
-  }
-
-  private void escape(int one) {
-    reserve(6);
-    int at = (likeJavaScript ? "\"\\\n\r\t\b\f" : "\"\\\n\r\t").indexOf(one);
-    if (at >= 0) {
-      out[size++] = '\\';
-      out[size++] = (byte) "\"\\nrtbf".charAt(at);
-      return;
-    }
-    ascii("\\u");
-    for (int shift = 12; shift >= 0; shift -= 4) {
-      out[size++] = HEX[one >> shift & 15];
-    }
-  }
-
-  private void digits(long value) {
-    if (value < 0) {
-      ascii(Long.toString(value));
-      return;
-    }
-    int length = 1;
-    for (long power = 10; length < 19 && value >= power; power *= 10) {
-      length++;
-    }
-    // Two digits per division: a page of messages has hundreds of long numbers.
-    byte[] target = out;
-    int at = size + length;
-    for (long rest = value; at > size; rest /= 100) {
-      int two = (int) (rest % 100);
-      target[--at] = (byte) ('0' + two % 10);
-      if (at > size) {
-        target[--at] = (byte) ('0' + two / 10);
-      }
-    }
-    size += length;
-  }
-
-  private void copy(byte[] value, int from, int to) {
-    System.arraycopy(value, from, out, size, to - from);
-    size += to - from;
-  }
-
-  @SuppressWarnings("deprecation") // The only way to copy ASCII without allocating.
-  private void ascii(String text) {
-    text.getBytes(0, text.length(), out, size);
-    size += text.length();
-  }
-
-  private void reserve(int more) {
-    if (out.length - size < more) {
-      out = Arrays.copyOf(out, Math.max(out.length * 2, size + more));
+  private JsonWriter write(Write step) {
+    try {
+      step.run();
+      return this;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -1,6 +1,19 @@
 package dev.parley.neighbours.demos.server;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.parley.protocol.Bytes;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -13,6 +26,22 @@ public final class Json {
   public static final Json ABSENT = new Json(new byte[0], 0, 0);
 
   private static final int MAX_SHOWN = 256;
+
+  static final int MAX_DEPTH = 128;
+
+  /**
+   * The size of a message bounds its names and numbers. A shared table would retain hostile names.
+   */
+  private static final JsonFactory FACTORY =
+      new JsonFactoryBuilder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(MAX_DEPTH)
+                  .maxNameLength(Integer.MAX_VALUE)
+                  .maxNumberLength(Integer.MAX_VALUE)
+                  .build())
+          .build();
 
   private final byte[] bytes;
   private final int from;
@@ -30,13 +59,45 @@ public final class Json {
    * @param bytes the message; not copied, so it must not change
    */
   public static Json parse(byte[] bytes) throws InvalidJson {
-    JsonScanner scanner = new JsonScanner(bytes, bytes.length);
-    int from = scanner.skipSpace(0);
-    int to = scanner.endOfValue(from, 0);
-    if (scanner.skipSpace(to) != bytes.length) {
-      throw new InvalidJson("Unexpected character after the value at byte " + to);
+    // Strings are forwarded to other clients, which must not get invalid UTF-8.
+    if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), StandardCharsets.UTF_8)) {
+      throw new InvalidJson("Invalid UTF-8");
     }
-    return new Json(bytes, from, to);
+    Json message = new Json(bytes, 0, bytes.length);
+    try (JsonParser parser = message.parser()) {
+      if (parser.nextToken() == null) {
+        throw new InvalidJson("Unexpected end");
+      }
+      Json value = message.currentValue(parser);
+      if (parser.nextToken() != null) {
+        throw new InvalidJson("Unexpected character after the value at byte " + value.to);
+      }
+      return value;
+    } catch (StreamConstraintsException e) {
+      throw new InvalidJson("Nested deeper than " + MAX_DEPTH);
+    } catch (JsonEOFException e) {
+      throw new InvalidJson("Unexpected end");
+    } catch (JsonProcessingException e) {
+      throw new InvalidJson("Unexpected character at byte " + e.getLocation().getCharOffset());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The parser reads each byte as one character, so that its offsets are those of the bytes. */
+  private JsonParser parser() throws IOException {
+    return FACTORY.createParser(
+        StandardCharsets.ISO_8859_1.decode(ByteBuffer.wrap(bytes, from, length())).array());
+  }
+
+  /** Skips the value at the parser's current token, and returns its range. */
+  private Json currentValue(JsonParser parser) throws IOException {
+    int start = from + (int) parser.currentTokenLocation().getCharOffset();
+    if (parser.currentToken().isNumeric()) {
+      return new Json(bytes, start, start + parser.getTextLength());
+    }
+    parser.skipChildren().finishToken();
+    return new Json(bytes, start, from + (int) parser.currentLocation().getCharOffset());
   }
 
   public boolean isObject() {
@@ -92,12 +153,19 @@ public final class Json {
 
   /** The value of a string; "" for other types. */
   public String text() {
-    return isText() ? unescaped(from + 1, to - 1) : "";
+    if (!isText()) {
+      return "";
+    }
+    try (JsonParser parser = FACTORY.createParser(source())) {
+      return parser.nextTextValue();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
-   * The members of an object with these names, {@link #ABSENT} if missing. Of duplicate names the
-   * last one counts, as in JavaScript.
+   * The members of an object with these ASCII names, {@link #ABSENT} if missing. Of duplicate names
+   * the last one counts, as in JavaScript.
    */
   public Map<String, Json> members(String... names) {
     Map<String, Json> found = new HashMap<>();
@@ -107,21 +175,13 @@ public final class Json {
     if (!isObject()) {
       return found;
     }
-    try {
-      JsonScanner scanner = new JsonScanner(bytes, to);
-      int next = scanner.skipSpace(from + 1);
-      while (bytes[next] != '}') {
-        int endOfName = scanner.endOfString(next);
-        int value = scanner.valueAfterName(endOfName);
-        int end = scanner.endOfValue(value, 1);
-        String name = nameAmong(names, next + 1, endOfName - 1);
-        if (name != null) {
-          found.put(name, new Json(bytes, value, end));
-        }
-        next = scanner.nextItem(end, '}');
+    try (JsonParser parser = parser()) {
+      parser.nextToken();
+      while (parser.nextValue() != JsonToken.END_OBJECT) {
+        found.replace(parser.currentName(), currentValue(parser));
       }
-    } catch (InvalidJson e) {
-      throw new IllegalStateException("it was JSON a moment ago", e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     return found;
   }
@@ -138,65 +198,5 @@ public final class Json {
       }
     }
     return false;
-  }
-
-  private String nameAmong(String[] names, int start, int end) {
-    boolean plain = true;
-    for (int i = start; i < end && plain; i++) {
-      plain = bytes[i] != '\\';
-    }
-    for (String name : names) {
-      boolean same =
-          plain
-              ? end - start == name.length() && startsWith(name, start)
-              : end - start <= 6 * name.length() && unescaped(start, end).equals(name);
-      if (same) {
-        return name;
-      }
-    }
-    return null;
-  }
-
-  private boolean startsWith(String ascii, int start) {
-    for (int i = 0; i < ascii.length(); i++) {
-      if (bytes[start + i] != ascii.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private String unescaped(int start, int end) {
-    String text = new String(bytes, start, end - start, StandardCharsets.UTF_8);
-    if (text.indexOf('\\') < 0) {
-      return text;
-    }
-    StringBuilder plain = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      char one = text.charAt(i);
-      if (one != '\\') {
-        plain.append(one);
-        continue;
-      }
-      char escape = text.charAt(++i);
-      if (escape == 'u') {
-        plain.append((char) Integer.parseInt(text, i + 1, i + 5, 16));
-        i += 4;
-      } else {
-        plain.append(meaning(escape));
-      }
-    }
-    return plain.toString();
-  }
-
-  private static char meaning(char escape) {
-    return switch (escape) {
-      case 'b' -> '\b';
-      case 'f' -> '\f';
-      case 'n' -> '\n';
-      case 'r' -> '\r';
-      case 't' -> '\t';
-      default -> escape;
-    };
   }
 }
