@@ -2,6 +2,7 @@ package dev.parley.libp2p;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.PercentEncoding;
+import io.netty.util.NetUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -112,8 +113,7 @@ public enum AddressProtocol {
   /** The written form of a binary value. */
   String read(byte[] value) {
     return switch (this) {
-      case IP4 -> IpText.writeIp4(value);
-      case IP6 -> IpText.writeIp6(value);
+      case IP4, IP6 -> NetUtil.bytesToIpAddress(value);
       case TCP, UDP -> Integer.toString((value[0] & 0xff) << 8 | value[1] & 0xff);
       case IPCIDR -> prefixLength(value[0] & 0xff);
       case P2P -> PeerId.of(value).toString();

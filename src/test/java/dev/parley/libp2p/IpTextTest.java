@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Random;
@@ -31,7 +32,7 @@ class IpTextTest {
     "1:2:3:4:5:6:1.2.3.4, 1:2:3:4:5:6:102:304"
   })
   void every_form_of_ipv6_is_read_and_one_is_written(String text, String usual) {
-    assertThat(IpText.writeIp6(IpText.readIp6(text))).isEqualTo(usual);
+    assertThat(NetUtil.bytesToIpAddress(IpText.readIp6(text))).isEqualTo(usual);
   }
 
   @ParameterizedTest
@@ -104,7 +105,7 @@ class IpTextTest {
       }
       // Java answers with IPv4 for an IPv4 address inside IPv6.
       address[0] |= 1;
-      String text = IpText.writeIp6(address);
+      String text = NetUtil.bytesToIpAddress(address);
       assertThat(IpText.readIp6(text)).isEqualTo(address);
       assertThat(InetAddress.getByName(text).getAddress()).isEqualTo(address);
     }

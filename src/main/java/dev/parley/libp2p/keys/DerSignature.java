@@ -1,7 +1,10 @@
 package dev.parley.libp2p.keys;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.util.Arrays;
+import org.bouncycastle.crypto.signers.PlainDSAEncoding;
+import org.bouncycastle.crypto.signers.StandardDSAEncoding;
 
 /**
  * Converts ECDSA signatures between DER and the compact form (r and s, 32 bytes each). Only the
@@ -18,79 +21,36 @@ final class DerSignature {
 
   private static final int NUMBER_LENGTH = 32;
 
-  private static final int SEQUENCE = 0x30;
-  private static final int INTEGER = 0x02;
-
-  /** Two numbers of at most 33 bytes, so no length needs a second byte. */
+  /** Two numbers of at most 33 bytes, which bounds the work of the ASN.1 parser. */
   private static final int MAX_LENGTH = 2 + 2 * (2 + NUMBER_LENGTH + 1);
 
   private DerSignature() {}
 
   /** Returns the compact form; null if the signature isn't canonical. */
   static byte[] read(byte[] der) {
-    if (der.length < 2
-        || der.length > MAX_LENGTH
-        || der[0] != SEQUENCE
-        || der[1] != der.length - 2) {
+    if (der.length > MAX_LENGTH) {
       return null;
     }
-    byte[] compact = new byte[2 * NUMBER_LENGTH];
-    int second = readNumber(der, 2, compact, 0);
-    int end = second < 0 ? -1 : readNumber(der, second, compact, NUMBER_LENGTH);
-    return end == der.length && isInRange(compact) ? compact : null;
-  }
-
-  /** Returns the end of the number; negative if its encoding isn't the shortest. */
-  private static int readNumber(byte[] der, int at, byte[] compact, int to) {
-    if (at + 2 > der.length || der[at] != INTEGER) {
-      return -1;
+    BigInteger[] numbers;
+    try {
+      numbers = StandardDSAEncoding.INSTANCE.decode(ORDER, der);
+    } catch (IOException | RuntimeException malformed) {
+      // The decoder reports other ASN.1 structures by several unchecked exceptions.
+      return null;
     }
-    int from = at + 2;
-    int length = der[at + 1];
-    if (length < 1 || length > der.length - from || der[from] < 0) {
-      return -1;
-    }
-    boolean padded = length > 1 && der[from] == 0;
-    if (padded && der[from + 1] >= 0) {
-      return -1;
-    }
-    int digits = padded ? length - 1 : length;
-    if (digits > NUMBER_LENGTH) {
-      return -1;
-    }
-    System.arraycopy(der, from + length - digits, compact, to + NUMBER_LENGTH - digits, digits);
-    return from + length;
-  }
-
-  private static boolean isInRange(byte[] compact) {
-    BigInteger r = new BigInteger(1, compact, 0, NUMBER_LENGTH);
-    BigInteger s = new BigInteger(1, compact, NUMBER_LENGTH, NUMBER_LENGTH);
-    return r.signum() > 0
-        && r.compareTo(ORDER) < 0
-        && s.signum() > 0
-        && s.compareTo(HALF_ORDER) <= 0;
+    BigInteger r = numbers[0];
+    BigInteger s = numbers[1];
+    boolean isCanonical = r.signum() > 0 && s.signum() > 0 && s.compareTo(HALF_ORDER) <= 0;
+    return isCanonical ? PlainDSAEncoding.INSTANCE.encode(ORDER, r, s) : null;
   }
 
   static byte[] write(byte[] compact) {
-    byte[] der = new byte[MAX_LENGTH];
-    int end = writeNumber(der, 2, compact, 0);
-    end = writeNumber(der, end, compact, NUMBER_LENGTH);
-    der[0] = SEQUENCE;
-    der[1] = (byte) (end - 2);
-    return Arrays.copyOf(der, end);
-  }
-
-  private static int writeNumber(byte[] der, int at, byte[] compact, int from) {
-    int last = from + NUMBER_LENGTH - 1;
-    int first = from;
-    while (first < last && compact[first] == 0) {
-      first++;
+    BigInteger r = new BigInteger(1, compact, 0, NUMBER_LENGTH);
+    BigInteger s = new BigInteger(1, compact, NUMBER_LENGTH, NUMBER_LENGTH);
+    try {
+      return StandardDSAEncoding.INSTANCE.encode(null, r, s);
+    } catch (IOException impossibleInMemory) {
+      throw new UncheckedIOException(impossibleInMemory);
     }
-    int digits = last - first + 1;
-    int padding = compact[first] < 0 ? 1 : 0;
-    der[at] = INTEGER;
-    der[at + 1] = (byte) (padding + digits);
-    System.arraycopy(compact, first, der, at + 2 + padding, digits);
-    return at + 2 + padding + digits;
   }
 }

@@ -9,20 +9,35 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.WebSocketAddress;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
@@ -31,6 +46,8 @@ import javax.net.ssl.SSLContext;
  * failure names its step. Until the link takes over, this is the last handler of the channel.
  */
 final class WebSocketDial extends ChannelInboundHandlerAdapter {
+
+  private static final int MAX_HEADER_BYTES = 16 << 10;
 
   private final VertxLoop loop;
   private final ConnectionLimits limits;
@@ -84,13 +101,40 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
       secure();
       return;
     }
-    ProxyTunnel tunnel = new ProxyTunnel(proxy, address.socket());
-    ask(
-        tunnel.request(),
-        answer -> {
-          tunnel.check(answer);
-          secure();
-        });
+    exchange(tunnelRequest(), this::checkTunnel, this::secure);
+  }
+
+  private HttpRequest tunnelRequest() {
+    HttpRequest request =
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.CONNECT, target());
+    request.headers().set(HttpHeaderNames.HOST, target());
+    if (proxy.user() != null) {
+      byte[] login = (proxy.user() + ":" + proxy.password()).getBytes(StandardCharsets.UTF_8);
+      request
+          .headers()
+          .set(
+              HttpHeaderNames.PROXY_AUTHORIZATION,
+              "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+    return request;
+  }
+
+  /** The server's host and port. The proxy resolves the name. */
+  private String target() {
+    return NetUtil.toSocketAddressString(address.socket().host(), address.socket().port());
+  }
+
+  private void checkTunnel(HttpResponse answer) {
+    if (answer.status().equals(HttpResponseStatus.OK)) {
+      return;
+    }
+    String refusal = "opened no tunnel to " + target();
+    if (answer.status().equals(HttpResponseStatus.PROXY_AUTHENTICATION_REQUIRED)) {
+      refusal =
+          proxy.user() == null ? "wants a user and a password" : "refused the user or the password";
+    }
+    throw new Libp2pException(
+        Reason.UNREACHABLE, "it " + refusal + " (HTTP status " + answer.status().code() + ")");
   }
 
   private void secure() {
@@ -121,18 +165,42 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
 
   private void upgrade() {
     step = "the WebSocket upgrade failed";
-    WebSocketUpgrade upgrade = new WebSocketUpgrade(address, loop.random());
-    ask(
-        upgrade.request(),
-        answer -> {
-          upgrade.check(answer);
-          finish();
-        });
+    ClientHandshaker handshaker = new ClientHandshaker(address);
+    exchange(handshaker.request(), handshaker::check, this::finish);
   }
 
-  private void ask(String request, Consumer<ResponseHead> handler) {
-    add(new ResponseHead.Reader(handler));
-    channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), request), channel.voidPromise());
+  /**
+   * Sends one request, and passes the bytes after its response to the handlers of the next step.
+   */
+  private void exchange(HttpRequest request, Consumer<HttpResponse> check, Runnable nextStep) {
+    HttpClientCodec codec =
+        new HttpClientCodec(
+            new HttpDecoderConfig().setMaxHeaderSize(MAX_HEADER_BYTES), false, false);
+    add(codec);
+    add(
+        new SimpleChannelInboundHandler<HttpObject>() {
+          @Override
+          protected void channelRead0(ChannelHandlerContext netty, HttpObject part) {
+            requireDecoded(part);
+            if (part instanceof HttpResponse answer) {
+              check.accept(answer);
+            } else if (part instanceof LastHttpContent && !promise.future().isComplete()) {
+              netty.pipeline().remove(this);
+              codec.removeOutboundHandler();
+              nextStep.run();
+              netty.pipeline().remove(codec);
+            }
+          }
+        });
+    channel.writeAndFlush(request, channel.voidPromise());
+  }
+
+  private static void requireDecoded(HttpObject part) {
+    if (part.decoderResult().cause() instanceof TooLongFrameException) {
+      throw new Libp2pException(Reason.VIOLATION, "the headers of the answer are too long");
+    } else if (part.decoderResult().isFailure()) {
+      throw new Libp2pException(Reason.UNSUPPORTED, "the answer is not HTTP");
+    }
   }
 
   private void add(ChannelHandler handler) {

@@ -10,7 +10,10 @@ import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +27,8 @@ public final class WebSocketListener implements Transport.Listener {
 
   /** How many upgrades may wait for the host, as TCP connections do in the kernel's queue. */
   private static final int MAX_WAITING = 256;
+
+  private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
   private final NettyContext context;
   private final VertxLoop loop;
@@ -107,7 +112,7 @@ public final class WebSocketListener implements Transport.Listener {
     String response =
         "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Accept: "
-            + WebSocketUpgrade.accept(upgrade.key())
+            + acceptHeader(upgrade.key())
             + "\r\n\r\n";
     Multiaddr local = addressOf((InetSocketAddress) channel.localAddress());
     channel.writeAndFlush(Unpooled.copiedBuffer(response, StandardCharsets.US_ASCII));
@@ -145,5 +150,15 @@ public final class WebSocketListener implements Transport.Listener {
     closed = true;
     answerWaiting();
     return Future.succeededFuture();
+  }
+
+  /** The value of Sec-WebSocket-Accept with which a server answers a key. */
+  static String acceptHeader(String key) {
+    try {
+      byte[] text = (key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII);
+      return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1").digest(text));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-1", e);
+    }
   }
 }

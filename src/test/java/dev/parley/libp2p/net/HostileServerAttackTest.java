@@ -57,9 +57,9 @@ class HostileServerAttackTest {
   }
 
   private static String accepting(String request) {
-    String key = request.substring(request.indexOf("Key: ") + 5).strip();
-    return "HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: %s\r\n"
-        .formatted(WebSocketUpgrade.accept(key));
+    String key = request.substring(request.indexOf("key: ") + 5).lines().findFirst().orElseThrow();
+    return "HTTP/1.1 101 OK\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: %s\r\n"
+        .formatted(WebSocketListener.acceptHeader(key));
   }
 
   /** A server that accepts, and sends frames in the same packet. */
@@ -107,7 +107,10 @@ class HostileServerAttackTest {
         "Sec-WebSocket-Extensions: permessage-deflate"
       })
   void an_answer_to_another_request_or_with_compression_is_refused(String header) {
-    String url = server((socket, head) -> socket.write(head + header + "\r\n\r\n"));
+    String url =
+        server(
+            (socket, head) ->
+                socket.write(head.replaceFirst("\r\n", "\r\n" + header + "\r\n") + "\r\n"));
 
     assertThat(DIALS.failure(url).reason()).isEqualTo(Reason.VIOLATION);
     await(disconnected.future());
