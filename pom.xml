@@ -83,6 +83,11 @@
         <exclusion><groupId>org.web3j</groupId><artifactId>rlp</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.web3j</groupId><artifactId>core</artifactId><version>4.13.0</version>
+      <!-- Only the format of key files is used, which needs none of the Ethereum client's libraries. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jvm</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-linux</artifactId><version>${secp256k1.version}</version></dependency>

@@ -161,7 +161,7 @@ public class JavaExamplesTest {
       Matcher opened = KEY_FILE.matcher(snippet.code());
       if (opened.find()) {
         Path file = home.resolve(opened.group(1));
-        Wallet.create(file, key, "try".toCharArray(), Wallet.Cost.LIGHT, new SecureRandom());
+        Wallet.create(file, key, "try".toCharArray(), Wallet.Cost.LIGHT);
       }
     }
 

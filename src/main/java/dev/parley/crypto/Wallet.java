@@ -1,37 +1,39 @@
 package dev.parley.crypto;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.base.SecretFile;
 import dev.parley.base.secp256k1.Secp256k1;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.UUID;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
+import org.web3j.crypto.ECKeyPair;
+import org.web3j.crypto.WalletFile;
+import org.web3j.crypto.exception.CipherException;
+import org.web3j.utils.Numeric;
 
 /**
  * A user's key in a file encrypted with a passphrase: Web3 Secret Storage version 3, the format of
- * Ethereum wallets.
+ * Ethereum wallets. The cryptography is web3j's. This class validates a file first, because web3j
+ * accepts any cost and length.
  */
 public final class Wallet {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final HexFormat HEX = HexFormat.of();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   private static final int MAX_FILE_LENGTH = 16 * 1024;
   private static final int MAX_SALT_LENGTH = 256;
-  private static final int CIPHER_KEY_LENGTH = 16;
+  private static final int IV_LENGTH = 16;
+  private static final int DERIVED_KEY_LENGTH = 32;
+  private static final int MAX_PBKDF2_ITERATIONS = 5_000_000;
+
+  /** Limits n * r, and so the memory, to that of the standard cost: 256 MiB. */
+  private static final long MAX_SCRYPT_BLOCKS = 1 << 21;
+
+  /** Limits n * r * p, and so the time, to twice that of the standard cost. */
+  private static final long MAX_SCRYPT_WORK = 1 << 22;
 
   /** The cost of trying a passphrase, for attackers and the owner alike. */
   public enum Cost {
@@ -47,10 +49,6 @@ public final class Wallet {
       this.n = n;
       this.p = p;
     }
-
-    private KeyDerivation.Scrypt scrypt(byte[] salt) {
-      return new KeyDerivation.Scrypt(n, 8, p, salt);
-    }
   }
 
   private Wallet() {}
@@ -60,10 +58,9 @@ public final class Wallet {
    *
    * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
-  public static void create(
-      Path file, SigningKey key, char[] passphrase, Cost cost, SecureRandom random)
+  public static void create(Path file, SigningKey key, char[] passphrase, Cost cost)
       throws IOException {
-    SecretFile.create(file, encrypt(key, passphrase, cost, random));
+    SecretFile.create(file, encrypt(key, passphrase, cost.n, cost.p));
   }
 
   /**
@@ -76,31 +73,15 @@ public final class Wallet {
     return decrypt(HexSecretFile.content(file, MAX_FILE_LENGTH), passphrase);
   }
 
-  /** The JSON of a wallet. */
-  public static byte[] encrypt(SigningKey key, char[] passphrase, Cost cost, SecureRandom random) {
-    byte[] salt = new byte[32];
-    random.nextBytes(salt);
-    return encrypt(key, passphrase, cost.scrypt(salt), random);
-  }
-
-  static byte[] encrypt(
-      SigningKey key, char[] passphrase, KeyDerivation.Scrypt scrypt, SecureRandom random) {
-    byte[] iv = new byte[16];
-    random.nextBytes(iv);
-    byte[] derived = derive(scrypt, passphrase);
-    byte[] ciphertext = aesCtr(derived, iv, key.privateKey());
-
-    ObjectNode wallet = JSON.createObjectNode();
-    wallet.put("version", 3).put("id", uuid(random).toString());
-    wallet.put("address", key.address().toHex());
-    ObjectNode crypto = wallet.putObject("crypto");
-    crypto.put("cipher", "aes-128-ctr").put("ciphertext", HEX.formatHex(ciphertext));
-    crypto.putObject("cipherparams").put("iv", HEX.formatHex(iv));
-    crypto.put("kdf", "scrypt").put("mac", HEX.formatHex(mac(derived, ciphertext)));
-    ObjectNode parameters = crypto.putObject("kdfparams");
-    parameters.put("dklen", KeyDerivation.KEY_LENGTH).put("salt", HEX.formatHex(scrypt.salt()));
-    parameters.put("n", scrypt.n()).put("r", scrypt.r()).put("p", scrypt.p());
-    return wallet.toString().getBytes(StandardCharsets.UTF_8);
+  /** Returns the JSON of a wallet with the scrypt parameters n and p. */
+  static byte[] encrypt(SigningKey key, char[] passphrase, int n, int p) {
+    try {
+      return JSON.writeValueAsBytes(
+          org.web3j.crypto.Wallet.create(
+              new String(passphrase), ECKeyPair.create(key.privateKey()), n, p));
+    } catch (CipherException | IOException e) {
+      throw new IllegalStateException("cannot encrypt the key", e);
+    }
   }
 
   /**
@@ -115,13 +96,23 @@ public final class Wallet {
       throw new InvalidKey("not a wallet of version 3");
     }
     require("aes-128-ctr", crypto, "cipher");
-    byte[] ciphertext = bytes(crypto, "ciphertext", Secp256k1.PRIVATE_KEY_LENGTH);
-    byte[] iv = bytes(crypto.path("cipherparams"), "iv", 16);
-    byte[] derived = derive(derivation(crypto), passphrase);
-    if (!MessageDigest.isEqual(mac(derived, ciphertext), bytes(crypto, "mac", Keccak256.LENGTH))) {
+    requireHex(crypto, "ciphertext", Secp256k1.PRIVATE_KEY_LENGTH);
+    requireHex(crypto.path("cipherparams"), "iv", IV_LENGTH);
+    requireHex(crypto, "mac", Keccak256.LENGTH);
+    requireBoundedDerivation(crypto);
+    try {
+      // Only the validated object is passed on: a file can have it in both spellings.
+      WalletFile file = new WalletFile();
+      file.setVersion(3);
+      file.setCrypto(JSON.treeToValue(crypto, WalletFile.Crypto.class));
+      ECKeyPair pair = org.web3j.crypto.Wallet.decrypt(new String(passphrase), file);
+      return SigningKey.of(
+          Numeric.toBytesPadded(pair.getPrivateKey(), Secp256k1.PRIVATE_KEY_LENGTH));
+    } catch (CipherException e) {
       throw new InvalidKey("wrong passphrase");
+    } catch (IOException e) {
+      throw new InvalidKey("the wallet has a field of the wrong type");
     }
-    return SigningKey.of(aesCtr(derived, iv, ciphertext));
   }
 
   private static JsonNode parse(byte[] json) {
@@ -135,26 +126,41 @@ public final class Wallet {
     }
   }
 
-  private static KeyDerivation derivation(JsonNode crypto) {
+  private static void requireBoundedDerivation(JsonNode crypto) {
     JsonNode parameters = crypto.path("kdfparams");
-    byte[] salt = bytes(parameters, "salt", -1);
-    if (parameters.path("dklen").asInt() != KeyDerivation.KEY_LENGTH) {
+    requireHex(parameters, "salt", -1);
+    if (parameters.path("dklen").asInt() != DERIVED_KEY_LENGTH) {
       throw new InvalidKey("the wallet's dklen must be 32");
     }
     String function = crypto.path("kdf").asText();
-    return switch (function) {
-      case "scrypt" ->
-          new KeyDerivation.Scrypt(
-              parameters.path("n").asInt(),
-              parameters.path("r").asInt(),
-              parameters.path("p").asInt(),
-              salt);
-      case "pbkdf2" -> {
-        require("hmac-sha256", parameters, "prf");
-        yield new KeyDerivation.Pbkdf2(parameters.path("c").asInt(), salt);
-      }
-      default -> throw new InvalidKey("the wallet's kdf must be scrypt or pbkdf2");
-    };
+    boolean isBounded =
+        switch (function) {
+          case "scrypt" ->
+              isBoundedScrypt(
+                  parameters.path("n").asInt(),
+                  parameters.path("r").asInt(),
+                  parameters.path("p").asInt());
+          case "pbkdf2" -> {
+            require("hmac-sha256", parameters, "prf");
+            int iterations = parameters.path("c").asInt();
+            yield iterations >= 1 && iterations <= MAX_PBKDF2_ITERATIONS;
+          }
+          default -> throw new InvalidKey("the wallet's kdf must be scrypt or pbkdf2");
+        };
+    if (!isBounded) {
+      throw new InvalidKey("the wallet's " + function + " parameters are out of bounds");
+    }
+  }
+
+  private static boolean isBoundedScrypt(int n, int r, int p) {
+    long blocks = (long) n * r;
+    boolean isDefined = n > 1 && Integer.bitCount(n) == 1 && r > 0 && p > 0;
+    // RFC 7914 requires n < 2^(128 r / 8). Only the smallest block size can violate this.
+    boolean isBlockTooSmall = r == 1 && n >= 1 << 16;
+    return isDefined
+        && !isBlockTooSmall
+        && blocks <= MAX_SCRYPT_BLOCKS
+        && p <= MAX_SCRYPT_WORK / blocks;
   }
 
   private static void require(String expected, JsonNode node, String field) {
@@ -164,51 +170,16 @@ public final class Wallet {
   }
 
   /** A field of hex digits; a negative {@code length} allows any that is reasonable. */
-  private static byte[] bytes(JsonNode node, String field, int length) {
+  private static void requireHex(JsonNode node, String field, int length) {
     String text = node.path(field).asText();
     int digits = text.length();
     if (length < 0 ? digits > 2 * MAX_SALT_LENGTH : digits != 2 * length) {
       throw new InvalidKey("the wallet's " + field + " has the wrong length");
     }
-    try {
-      return HEX.parseHex(text);
-    } catch (IllegalArgumentException e) {
+    if (!node.path(field).isTextual()
+        || digits % 2 != 0
+        || !text.chars().allMatch(HexFormat::isHexDigit)) {
       throw new InvalidKey("the wallet's " + field + " must be hex digits");
     }
-  }
-
-  private static byte[] derive(KeyDerivation derivation, char[] passphrase) {
-    ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(passphrase));
-    byte[] utf8 = new byte[encoded.remaining()];
-    encoded.get(utf8);
-    try {
-      return derivation.derive(utf8);
-    } finally {
-      Arrays.fill(utf8, (byte) 0);
-      Arrays.fill(encoded.array(), (byte) 0);
-    }
-  }
-
-  /** Encrypts and decrypts. */
-  private static byte[] aesCtr(byte[] derived, byte[] iv, byte[] input) {
-    try {
-      Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-      SecretKeySpec key = new SecretKeySpec(derived, 0, CIPHER_KEY_LENGTH, "AES");
-      cipher.init(Cipher.ENCRYPT_MODE, key, new IvParameterSpec(iv));
-      return cipher.doFinal(input);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES in counter mode", e);
-    }
-  }
-
-  private static byte[] mac(byte[] derived, byte[] ciphertext) {
-    byte[] macKey = Arrays.copyOfRange(derived, CIPHER_KEY_LENGTH, KeyDerivation.KEY_LENGTH);
-    return Keccak256.hash(macKey, ciphertext);
-  }
-
-  private static UUID uuid(SecureRandom random) {
-    long high = random.nextLong() & ~0xf000L | 0x4000L;
-    long low = random.nextLong() & ~(3L << 62) | 1L << 63;
-    return new UUID(high, low);
   }
 }

@@ -14,9 +14,8 @@ public final class TestWallet {
   public static SigningKey create(Path file, String passphrase) {
     SecureRandom random = new SecureRandom();
     SigningKey key = SigningKey.random(random);
-    KeyDerivation.Scrypt cheap = new KeyDerivation.Scrypt(2, 8, 1, new byte[32]);
     try {
-      SecretFile.create(file, Wallet.encrypt(key, passphrase.toCharArray(), cheap, random));
+      SecretFile.create(file, Wallet.encrypt(key, passphrase.toCharArray(), 2, 1));
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -57,7 +57,7 @@ class WalletTest {
   @Test
   void a_saved_key_is_loaded_unchanged() throws Exception {
     Path file = directory.resolve("new/wallet.json");
-    Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT, random);
+    Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT);
 
     assertThat(Wallet.read(file, PASSPHRASE).privateKey()).isEqualTo(key.privateKey());
     assertThat(Files.readString(file)).contains(key.address().toHex());
@@ -66,7 +66,7 @@ class WalletTest {
   @Test
   void only_its_owner_may_read_a_wallet() throws Exception {
     Path file = directory.resolve("wallet.json");
-    Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT, random);
+    Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT);
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
@@ -77,14 +77,14 @@ class WalletTest {
   void a_wallet_is_never_overwritten() throws Exception {
     Path file = Files.writeString(directory.resolve("wallet.json"), "precious");
 
-    assertThatThrownBy(() -> Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT, random))
+    assertThatThrownBy(() -> Wallet.create(file, key, PASSPHRASE, Wallet.Cost.LIGHT))
         .isInstanceOf(FileAlreadyExistsException.class);
     assertThat(file).hasContent("precious");
   }
 
   @Test
   void a_wrong_passphrase_is_reported() {
-    byte[] wallet = Wallet.encrypt(key, PASSPHRASE, Wallet.Cost.LIGHT, random);
+    byte[] wallet = Wallet.encrypt(key, PASSPHRASE, 2, 1);
 
     assertThatThrownBy(() -> Wallet.decrypt(wallet, "wrong".toCharArray()))
         .isInstanceOf(InvalidKey.class)

@@ -19,7 +19,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +160,7 @@ public final class UserKeyFile {
       left.release();
     }
     try {
-      Wallet.create(path(), key, passphrase().chosen(), cost, new SecureRandom());
+      Wallet.create(path(), key, passphrase().chosen(), cost);
     } catch (FileAlreadyExistsException e) {
       throw taken();
     } catch (IOException e) {

@@ -66,13 +66,14 @@ public final class Account {
 
   /**
    * Creates the key file of a new user. The user has no recovery words, so keep a copy of the file.
+   * As a side effect, web3j appends Bouncy Castle to the security providers of the JVM.
    *
    * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   public static Account create(Path keyFile, char[] passphrase) throws IOException {
     SecureRandom random = new SecureRandom();
     SigningKey key = SigningKey.random(random);
-    Wallet.create(keyFile, key, passphrase, Wallet.Cost.STANDARD, random);
+    Wallet.create(keyFile, key, passphrase, Wallet.Cost.STANDARD);
     Account account = unlock(keyFile, wallet -> key);
     OwnKeys.create(account.storage().keys(), random);
     return account;
