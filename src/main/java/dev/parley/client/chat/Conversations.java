@@ -66,8 +66,7 @@ final class Conversations {
     if (failure != null && storage.chats().all().isEmpty()) {
       throw failure;
     }
-    // Each read decrypts all shared settings. The views cannot be shared too: they cache what
-    // fetchRow changes.
+    // The rows share the settings, but not a view, which caches what fetchRow changes.
     Blocking blocking = reader.blocking();
     List<Conversation> rows = new ArrayList<>();
     Iterator<Placed> left = all.iterator();

@@ -6,7 +6,9 @@ import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /** Documents of one kind. A document is an encrypted value that is read and written as a whole. */
@@ -18,6 +20,9 @@ final class Folder {
   private final Bytes name;
   private final long tag;
   private final long maxBytes;
+
+  /** A document as it was last read. */
+  private record Decrypted(byte[] sealed, Bytes content) {}
 
   /** A folder from which nothing is evicted. */
   Folder(DeviceDatabase database, String name) {
@@ -37,21 +42,41 @@ final class Folder {
 
   /** Empty if there is no such document. */
   Bytes get(Bytes key) {
+    return get(key, new AtomicReference<>());
+  }
+
+  /**
+   * Reads the row each time, since another process may write, but decrypts it only if it is new.
+   */
+  private Bytes get(Bytes key, AtomicReference<Decrypted> cache) {
     List<Bytes> found =
         database.query(
             "SELECT id, content FROM documents WHERE id = ?",
-            this::open,
+            row -> open(row, cache),
             database.cipher.tag(name, key));
     return found.isEmpty() ? Bytes.EMPTY : found.get(0);
   }
 
-  List<Bytes> all() {
-    return database.query("SELECT id, content FROM documents WHERE folder = ?", this::open, tag);
+  private Bytes open(ResultSet row, AtomicReference<Decrypted> cache) throws SQLException {
+    byte[] sealed = row.getBytes(2);
+    Decrypted last = cache.get();
+    if (last == null || !Arrays.equals(last.sealed, sealed)) {
+      last = new Decrypted(sealed, open(row.getLong(1), sealed));
+      cache.set(last);
+    }
+    return last.content;
   }
 
-  private Bytes open(ResultSet row) throws SQLException {
+  List<Bytes> all() {
+    return database.query(
+        "SELECT id, content FROM documents WHERE folder = ?",
+        row -> open(row.getLong(1), row.getBytes(2)),
+        tag);
+  }
+
+  private Bytes open(long id, byte[] sealed) {
     try {
-      return Bytes.of(database.cipher.open(row.getLong(1), row.getBytes(2)));
+      return Bytes.of(database.cipher.open(id, sealed));
     } catch (Malformed e) {
       throw database.damaged(e);
     }
@@ -94,9 +119,11 @@ final class Folder {
   /** One document, whose children are further documents of this folder. */
   DeviceStore document(String path) {
     return new DeviceStore() {
+      private final AtomicReference<Decrypted> cache = new AtomicReference<>();
+
       @Override
       public Bytes read() {
-        return get(utf8(path));
+        return get(utf8(path), cache);
       }
 
       @Override
