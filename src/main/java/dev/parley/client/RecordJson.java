@@ -120,7 +120,10 @@ public final class RecordJson {
     return putSigned(json, op.signed());
   }
 
-  /** Whether a record has the signature of its author. One from an archive has none. */
+  /**
+   * Whether a record has the signature of its author. One that 1.0.0-rc.1 restored from an archive
+   * has none.
+   */
   public static boolean isSigned(SignedRecord record) {
     return SIGNATURES.verify(record);
   }

@@ -45,7 +45,7 @@ final class ChatJson {
     JsonObject json = RecordJson.message(message.read().message());
     // A text that was signed again has the id and the place of its first attempt.
     json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
-    // A message from an archive has zeros in the place of its signature.
+    // A message that 1.0.0-rc.1 restored from an archive has zeros in the place of its signature.
     if (json.getString("sig").matches("0+")) {
       List.of("origin", "sig", "sig_version").forEach(json::remove);
     }

@@ -41,16 +41,9 @@ public final class DeviceMap {
     return read().state.rows.values().stream().map(MapState.Row::entry).toList();
   }
 
-  /**
-   * Merges entries from an archive or an earlier account, without their list of devices. Those that
-   * win hold at once, and are sent to the other devices later.
-   */
+  /** Merges entries. Those that win hold at once, and are sent to the other devices later. */
   public void merge(Collection<MapEntry> entries, long nowMs) {
-    change(
-        state ->
-            entries.stream()
-                .filter(entry -> entry.kind() != EntryKind.DEVICE.number())
-                .forEach(entry -> state.merge(entry, 0, nowMs)));
+    change(state -> entries.forEach(entry -> state.merge(entry, 0, nowMs)));
   }
 
   /** A chat that a device has found accepted; see {@link SharedSettings#isAccepted}. */

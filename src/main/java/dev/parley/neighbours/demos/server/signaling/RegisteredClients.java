@@ -13,16 +13,14 @@ final class RegisteredClients {
 
     private final String id;
     private final Bytes publicKey;
-    private final Bytes fingerprint;
     private final SignalingSession session;
 
     /** Delivers its queue; set when it is registered. */
     QueueDelivery delivery;
 
-    Client(String id, Bytes publicKey, Bytes fingerprint, SignalingSession session) {
+    Client(String id, Bytes publicKey, SignalingSession session) {
       this.id = id;
       this.publicKey = publicKey;
-      this.fingerprint = fingerprint;
       this.session = session;
     }
 
@@ -33,11 +31,6 @@ final class RegisteredClients {
     /** JSON, as the client sent it. */
     Bytes publicKey() {
       return publicKey;
-    }
-
-    /** The fingerprint of its key. */
-    Bytes fingerprint() {
-      return fingerprint;
     }
 
     SignalingSession session() {

@@ -194,9 +194,7 @@ final class SignalingRegistration {
         .recover(failure -> Future.failedFuture(explained(failure)))
         .map(
             remembered -> {
-              Client client =
-                  new Client(
-                      wanted.id(), wanted.publicKey(), registering.fingerprint(), wanted.session());
+              Client client = new Client(wanted.id(), wanted.publicKey(), wanted.session());
               wanted.session().receipts().useClientAcks(wanted.acknowledges());
               clients.add(client);
               return client;
