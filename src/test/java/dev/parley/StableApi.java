@@ -65,4 +65,13 @@ public final class StableApi {
         && Stream.of(components)
             .anyMatch(one -> one.getAccessor().isAnnotationPresent(Internal.class));
   }
+
+  /** Returns a stable type and its stable nested types. */
+  public static Stream<Class<?>> withNested(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.of(type.getDeclaredClasses())
+            .filter(StableApi::contains)
+            .flatMap(StableApi::withNested));
+  }
 }

@@ -35,7 +35,7 @@ class StableApiTest {
   void stable_signatures_name_only_stable_types_and_those_of_the_jdk_vertx_and_rxjava() {
     List<String> leaks =
         marked.stream()
-            .flatMap(StableApiTest::withNested)
+            .flatMap(StableApi::withNested)
             .flatMap(StableApiTest::signatures)
             .filter(signature -> !classNames(signature).allMatch(StableApiTest::isAllowed))
             .toList();
@@ -61,14 +61,6 @@ class StableApiTest {
     }
 
     assertThat(marked).extracting(Class::getName).containsExactlyInAnyOrderElementsOf(listed);
-  }
-
-  private static Stream<Class<?>> withNested(Class<?> type) {
-    return Stream.concat(
-        Stream.of(type),
-        Stream.of(type.getDeclaredClasses())
-            .filter(StableApi::contains)
-            .flatMap(StableApiTest::withNested));
   }
 
   /** The declarations of a type and its stable members, with the full names of all types. */
