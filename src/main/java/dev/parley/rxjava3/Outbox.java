@@ -51,6 +51,11 @@ public final class Outbox {
     return single(() -> delegate.cancel(chat));
   }
 
+  /** Retries all entries now. */
+  public Completable retry() {
+    return completable(delegate::retry);
+  }
+
   /** Completes when each entry has been sent, was rejected, or is waiting for a retry. */
   public Completable flush() {
     return completable(delegate::flush);

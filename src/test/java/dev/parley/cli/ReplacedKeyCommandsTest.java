@@ -81,15 +81,18 @@ class ReplacedKeyCommandsTest {
     person("ada", Role.ADMIN);
     String ben = person("ben", Role.MEMBER);
     String group = run("ben", "chat group create Rowing " + dora).out().strip();
-    run("dora", "chat send " + ben + " before");
+    run("dora", "chat send ben before");
 
     String next = joinWithNewKey("next", run("ada", "network replace --yes " + dora));
 
     assertThat(attempt("dora", "chat send " + ben + " hello").err()).contains("not_invited");
     assertThat(run("ben", "chat inbox").err()).contains("has a new key, " + next);
-    run("ben", "chat newkeys --accept " + dora);
+    assertThat(run("dora", "chat read ben").out()).contains("before");
+    run("next", "chat name dora");
+    assertThat(attempt("ben", "chat send dora secret").err()).contains("ambiguous");
+    run("ben", "chat newkeys --accept dora");
     run("next", "chat send " + ben + " after");
-    assertThat(run("ben", "chat read " + next).out()).contains("before", "after");
+    assertThat(run("ben", "chat read dora").out()).contains("before", "after");
     assertThat(run("ben", "chat read " + group).err())
         .contains("parley chat group replace " + dora);
     assertThat(run("ben", "chat group replace --yes " + dora).lines()).containsExactly(group);

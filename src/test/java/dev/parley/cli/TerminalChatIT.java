@@ -41,6 +41,10 @@ class TerminalChatIT {
         sees("Ben", "Ada> Are you there?");
         type("Ben", " line\n");
         sees("Ada", "Ben> Half a line");
+        tmux("set-buffer", "Pasted\n/quit");
+        tmux("paste-buffer", "-p", "-t", "Ada");
+        type("Ada", "\n");
+        sees("Ben", "/quit");
 
         second.kill();
         type("Ben", "/open Ada\nWritten offline\n");

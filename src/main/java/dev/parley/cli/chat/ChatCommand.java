@@ -86,7 +86,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
       link.await(link.chat().devices().listThisDevice(DEVICE_NAME).otherwiseEmpty());
       joinDue(link);
       BooleanSupplier sendsReceipts = () -> !keepUnread.get() && link.settings().readReceipts();
-      try (LineConsole console = LineConsole.of(this, LineChat.COMMANDS)) {
+      try (LineConsole console = LineConsole.multiline(this, LineChat.COMMANDS)) {
         return new LineChat(link.chat(), console, new ChatFormat(link), sendsReceipts).run();
       }
     }

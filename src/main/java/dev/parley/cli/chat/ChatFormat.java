@@ -89,10 +89,16 @@ final class ChatFormat {
         self, user -> name(user, names), one -> ' ' + MessageLookup.id(one.id()));
   }
 
-  /** Describes a reaction, a vote, an edit, a delete or a new timer. */
+  /**
+   * Describes a reaction, a vote, an edit, a delete or a new timer, after the ids of its targets.
+   */
   String change(ChatMessage change) {
     Map<Address, String> names = link.names(change.users());
-    return ContentText.change(change, user -> name(user, names));
+    String targets =
+        change.content().targets().stream()
+            .map(id -> MessageLookup.id(id) + ": ")
+            .collect(Collectors.joining());
+    return targets + ContentText.change(change, user -> name(user, names));
   }
 
   /** Describes an event if it changes the members or settings of the given group. */

@@ -131,7 +131,10 @@ final class LineChat implements Outbox.Listener {
 
   private void execute(String line) {
     try {
-      if (line.startsWith("//")) {
+      if (line.contains("\n")) {
+        // A pasted text is never a command.
+        send(line, null);
+      } else if (line.startsWith("//")) {
         send(line.substring(1), null);
       } else if (line.startsWith("/")) {
         execute(firstWord(line), afterFirstWord(line));
@@ -157,7 +160,10 @@ final class LineChat implements Outbox.Listener {
       case "/save" -> save(messages().file(firstWord(argument)), path(afterFirstWord(argument)));
       case "/cancel" -> cancel();
       case "/help" -> HELP.lines().forEach(console::show);
-      default -> throw new Failure("unknown command; see /help");
+      default -> {
+        closeChat();
+        throw new Failure("unknown command; see /help");
+      }
     }
   }
 
@@ -172,15 +178,22 @@ final class LineChat implements Outbox.Listener {
   }
 
   private synchronized void open(String name) {
-    // After a mistyped name, the next line must not go to the previous chat.
-    openChat = null;
-    page = null;
-    openChat = await(client.findChat(name));
+    closeChat();
+    openChat = await(client.findChat(unquoted(name)));
     announced.remove(openChat);
     notice("Writing to " + format.title(openChat) + '.');
     showPage(null);
     format.warnings(openChat).forEach(this::notice);
     markRead(page.readPosition());
+  }
+
+  /** After a mistyped command or name, the next line must not go to the previous chat. */
+  private synchronized void closeChat() {
+    if (openChat != null) {
+      notice("Closed the chat.");
+    }
+    openChat = null;
+    page = null;
   }
 
   private synchronized void showEarlier() {
@@ -213,9 +226,10 @@ final class LineChat implements Outbox.Listener {
       throw new Failure("name the file to send");
     }
     try {
-      Outbox.Entry entry =
-          await(outbox.add(requireOpenChat(), Outgoing.of("").withFile(FileUpload.of(path(name)))));
-      notice("Sending " + quote(entry) + '.');
+      Recipient chat = requireOpenChat();
+      FileUpload file = FileUpload.of(path(name));
+      notice("Sending " + file.file().label() + '.');
+      await(outbox.add(chat, Outgoing.of("").withFile(file)));
     } catch (IOException e) {
       throw new Failure(FailureText.of(e), e);
     }
@@ -299,6 +313,9 @@ final class LineChat implements Outbox.Listener {
     } else if (event instanceof LiveEvent.Ready && isOffline) {
       isOffline = false;
       notice("Connected.");
+      outbox.retry();
+    } else if (event instanceof LiveEvent.Rejected forged) {
+      error("The server sent something with an invalid signature: " + forged.reason());
     }
   }
 
@@ -354,9 +371,13 @@ final class LineChat implements Outbox.Listener {
   }
 
   private static Path path(String typed) {
-    return typed.startsWith("~/")
-        ? Path.of(System.getProperty("user.home"), typed.substring(2))
-        : Path.of(typed);
+    String name = unquoted(typed);
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    return name.startsWith("~/") ? Path.of(home, name.substring(2)) : Path.of(name);
+  }
+
+  private static String unquoted(String text) {
+    return text.replaceFirst("^\"(.+)\"$", "$1");
   }
 
   private static String firstWord(String text) {

@@ -42,7 +42,7 @@ record MessageLookup(ChatClient client, Recipient with) {
   Hash wholeId(String id) {
     if (!id.matches("[0-9a-f]{4,64}")) {
       throw new Failure(
-          "the id of a message has 4 to 64 hex digits; `parley chat read --ids` shows it");
+          "the id of a message is the 4 to 64 hex digits that begin its line, as in `read --ids`");
     }
     return id.length() == 2 * Hash.LENGTH ? Hash.parse(id) : find("message", id, any -> true).id();
   }
@@ -63,7 +63,8 @@ record MessageLookup(ChatClient client, Recipient with) {
       }
       filter = page.next() == null ? null : filter.next(page.next());
     }
-    throw new Failure("there is no " + noun + ' ' + (id.isEmpty() ? "in this chat" : id));
+    throw new Failure(
+        "there is no " + noun + ' ' + (id.isEmpty() ? "in this chat" : "with the id " + id));
   }
 
   /** Saves the files of a message. If some are lost, it fails after saving the others. */

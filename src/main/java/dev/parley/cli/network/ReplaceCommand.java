@@ -58,6 +58,9 @@ final class ReplaceCommand extends Command implements Runnable {
     NewLink made =
         session.links(yes.get()).confirmingJoins(client -> NetworkClient.of(client).replace(old));
     parent.print(session, made);
+    err()
+        .println(
+            old + " is locked out. Give the link only to its owner: it replaces that account.");
     List<Colleague> invited = invited(session, old);
     long fromMs =
         stolenFor == null ? Long.MAX_VALUE : session.link().client().nowMs() - stolenFor.toMillis();

@@ -70,7 +70,14 @@ public interface LineConsole extends AutoCloseable {
    * @param commands commands that Tab completes
    */
   static LineConsole of(Command command, List<String> commands) {
-    return LineEditor.open(commands).orElseGet(() -> new Plain(command.terminal(), command.out()));
+    return LineEditor.open(commands, true)
+        .orElseGet(() -> new Plain(command.terminal(), command.out()));
+  }
+
+  /** Like {@link #of}, but a pasted text of several lines is one input. */
+  static LineConsole multiline(Command command, List<String> commands) {
+    return LineEditor.open(commands, false)
+        .orElseGet(() -> new Plain(command.terminal(), command.out()));
   }
 
   /** Whether it is an interactive terminal. */

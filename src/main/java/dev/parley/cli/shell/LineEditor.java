@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -25,11 +26,14 @@ final class LineEditor implements LineConsole {
 
   private final org.jline.terminal.Terminal terminal;
   private final LineReader reader;
+  private final boolean splitsPaste;
   private volatile Thread thread;
   private volatile boolean closed;
 
-  private LineEditor(org.jline.terminal.Terminal terminal, List<String> commands) {
+  private LineEditor(
+      org.jline.terminal.Terminal terminal, List<String> commands, boolean splitsPaste) {
     this.terminal = terminal;
+    this.splitsPaste = splitsPaste;
     if (terminal.getWidth() == 0) {
       // Without a known size, JLine would show only dots.
       terminal.setSize(new Size(80, 24));
@@ -69,8 +73,8 @@ final class LineEditor implements LineConsole {
   }
 
   /** A line editor on the terminal of this process, if it supports editing. */
-  static Optional<LineConsole> open(List<String> commands) {
-    return terminal().map(terminal -> new LineEditor(terminal, commands));
+  static Optional<LineConsole> open(List<String> commands, boolean splitsPaste) {
+    return terminal().map(terminal -> new LineEditor(terminal, commands, splitsPaste));
   }
 
   /** Opens the terminal of this process, if it supports cursor movement. */
@@ -114,8 +118,8 @@ final class LineEditor implements LineConsole {
     while (!closed) {
       try {
         reader.option(LineReader.Option.ERASE_LINE_ON_FINISH, false);
-        // Pasted text may have several lines.
-        reader.readLine(PROMPT).lines().map(Input.Typed::new).forEach(inputs);
+        String text = reader.readLine(PROMPT);
+        (splitsPaste ? text.lines() : Stream.of(text)).map(Input.Typed::new).forEach(inputs);
       } catch (UserInterruptException e) {
         if (!closed) {
           inputs.accept(new Input.Interrupted());

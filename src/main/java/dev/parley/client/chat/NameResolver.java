@@ -3,10 +3,10 @@ package dev.parley.client.chat;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
-import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -45,6 +45,9 @@ public final class NameResolver {
 
   /** See {@link ChatClient#findChat}. */
   public Recipient chat(String name) {
+    if (name.equalsIgnoreCase(Names.NOTES)) {
+      return new Recipient.Peer(client.address());
+    }
     return resolve(
         name,
         "person or group",
@@ -110,7 +113,7 @@ public final class NameResolver {
         await(
             client
                 .fromFellowMembers(requests.stream().map(Conversation::recipient).toList())
-                .recover(ifOffline(Set.of())));
+                .recover(ifUnserved(Set.of())));
     return Stream.concat(
             lists
                 .list(InboxFilter.ACCEPTED, Conversations.MAX_CHATS, null)
@@ -130,10 +133,9 @@ public final class NameResolver {
   private Set<Address> knownUsers(List<Conversation> chats) {
     Set<Address> users = new HashSet<>(Set.of(client.address()));
     chats.stream().flatMap(this::writersIn).forEach(users::add);
-    users.addAll(await(client.network().people().recover(ifOffline(List.of()))));
-    // A replaced key keeps its name, and may still be in chats.
-    KeyChanges changes = client.encrypted().knownKeyChanges();
-    users.removeIf(user -> changes.nextKey(user).isPresent());
+    users.addAll(await(client.network().people().recover(ifUnserved(List.of()))));
+    // An old key stays a candidate until the user accepts the new one, so no name moves silently.
+    users.removeAll(client.reader().dialogs.accepted().keySet());
     return users;
   }
 
@@ -153,16 +155,26 @@ public final class NameResolver {
    */
   private Stream<Candidate> namesOf(Collection<Address> users) {
     Map<Address, String> cached = await(client.encrypted().names(users));
-    Map<Address, String> names = await(client.network().names(users).recover(ifOffline(cached)));
+    Map<Address, String> names = await(client.network().names(users).recover(ifUnserved(cached)));
     Map<Address, String> nicknames = client.storage().shared().read().nicknames();
     nicknames.keySet().retainAll(users);
+    Set<Address> bots = await(client.encrypted().knownBots(users));
     return Stream.concat(names.entrySet().stream(), nicknames.entrySet().stream())
-        .map(named -> new Candidate(new Recipient.Peer(named.getKey()), named.getValue()));
+        .flatMap(
+            named ->
+                labels(named.getValue(), bots.contains(named.getKey()))
+                    .map(label -> new Candidate(new Recipient.Peer(named.getKey()), label)));
   }
 
-  private static <T> Function<Throwable, Future<T>> ifOffline(T fallback) {
+  /** A bot is also found as it is displayed, so that nobody else can take that label. */
+  private static Stream<String> labels(String name, boolean isBot) {
+    return isBot ? Stream.of(name, name + Names.BOT) : Stream.of(name);
+  }
+
+  /** What is stored stays readable without a node, and after a removal from the network. */
+  private static <T> Function<Throwable, Future<T>> ifUnserved(T fallback) {
     return failure ->
-        Retries.isTemporary(failure)
+        Retries.isTemporary(failure) || ApiException.hasCode(failure, "not_invited")
             ? Future.succeededFuture(fallback)
             : Future.failedFuture(failure);
   }

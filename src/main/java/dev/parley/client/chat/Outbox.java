@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -209,6 +210,17 @@ public final class Outbox {
     return client.procedures().call(() -> sender.cancel(chat));
   }
 
+  /** Retries all entries now, for example when an event stream has reconnected. */
+  public Future<Void> retry() {
+    synchronized (this) {
+      ready.addAll(delays.keySet());
+      delays.clear();
+      dispatch();
+    }
+    // Another program may have left entries in the meantime.
+    return start();
+  }
+
   /** Completes when each entry has been sent, was rejected, or is waiting for a retry. */
   public synchronized Future<Void> flush() {
     return isIdle() ? Future.succeededFuture() : idle.future();
@@ -235,7 +247,14 @@ public final class Outbox {
     }
   }
 
-  private synchronized void finished(Recipient chat, AsyncResult<Boolean> hadEntry) {
+  private void finished(Recipient chat, AsyncResult<Boolean> hadEntry) {
+    // The handlers of flush() must not run under the lock.
+    advance(chat, hadEntry).ifPresent(Promise::complete);
+  }
+
+  /** Starts the next attempts. Returns the promise of {@link #flush} if there are none. */
+  private synchronized Optional<Promise<Void>> advance(
+      Recipient chat, AsyncResult<Boolean> hadEntry) {
     sending.remove(chat);
     if (hadEntry.succeeded()) {
       // An entry that was added during a delay has not been scheduled.
@@ -249,21 +268,28 @@ public final class Outbox {
       retryLater(chat, hadEntry.cause());
     }
     dispatch();
-    if (isIdle()) {
-      Promise<Void> reached = idle;
-      idle = Promise.promise();
-      reached.complete();
+    if (!isIdle()) {
+      return Optional.empty();
     }
+    Promise<Void> reached = idle;
+    idle = Promise.promise();
+    return Optional.of(reached);
   }
 
   private void retryLater(Recipient chat, Throwable cause) {
     Delay earlier = delays.get(chat);
     int failures = earlier == null ? 0 : earlier.failures;
-    delays.put(chat, new Delay(failures + 1, cause));
+    Delay delay = new Delay(failures + 1, cause);
+    delays.put(chat, delay);
     ready.remove(chat);
     client
         .requests()
         .pause(BACKOFF.jittered(failures, SharedRandom.INSTANCE))
-        .onComplete(paused -> schedule(chat));
+        .onComplete(
+            paused -> {
+              if (delays.get(chat) == delay) {
+                schedule(chat);
+              }
+            });
   }
 }

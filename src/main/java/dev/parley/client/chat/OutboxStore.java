@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -222,18 +223,24 @@ final class OutboxStore {
     for (int i = 0; i < item.paths().size(); i++) {
       Attachment file = attachments.get(i);
       files.add(
-          openFile(item, i, file.name())
+          openFile(item, i, file)
               .describedAs(file.width(), file.height(), file.milliseconds(), file.preview()));
     }
     return files;
   }
 
-  private FileUpload openFile(Item item, int number, String name) {
+  private FileUpload openFile(Item item, int number, Attachment queued) {
     String path = item.paths().getString(number);
+    if (path.equals(NO_PATH)) {
+      return FileUpload.of(queued.name(), fileDocument(item, number).read().view());
+    }
     try {
-      return path.equals(NO_PATH)
-          ? FileUpload.of(name, fileDocument(item, number).read().view())
-          : FileUpload.of(Path.of(path));
+      FileUpload file = FileUpload.of(Path.of(path));
+      if (file.file().size() != queued.size() || !file.path().equals(Optional.of(Path.of(path)))) {
+        file.close();
+        throw new Malformed(path + " has changed since it was queued");
+      }
+      return file;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + path, e);
     }

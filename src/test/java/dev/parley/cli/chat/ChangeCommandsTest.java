@@ -336,10 +336,10 @@ class ChangeCommandsTest {
     ok("bob", "send", group, "tea!", "--reply", id, "--committed");
 
     assertThat(ok("bob", "read", group).out()).contains("Liddell: tea for @");
-    assertThat(ok("bob", "search", "--from", "alice").out())
+    assertThat(ok("bob", "search", "--from", "alice liddell").out())
         .endsWith("> tea for @you\n")
         .hasLineCount(1);
-    assertThat(as("bob", "search", "--from", "carol").err()).contains("no name begins with carol");
+    assertThat(as("bob", "search", "--from", "carol").err()).contains("found no person");
   }
 
   @Test

@@ -164,7 +164,7 @@ class ChatCommandTest {
     as("alice", "unblock", bob);
 
     assertThat(as("alice", "read", bob).out()).contains("buy now");
-    assertThat(as("alice", "block", "Bob").code()).isEqualTo(2);
+    assertThat(as("alice", "block", "Nobody").err()).contains("found no person");
   }
 
   @Test

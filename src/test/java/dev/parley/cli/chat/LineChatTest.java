@@ -153,6 +153,8 @@ class LineChatTest {
             "/open Bob",
             "//etc",
             "/shrug well",
+            "secret",
+            "/open \"Bob\"",
             "/file nothing",
             "/open Bbo",
             "secret",

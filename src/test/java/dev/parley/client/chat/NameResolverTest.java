@@ -92,4 +92,17 @@ class NameResolverTest {
     assertThat(await(offline.findChat("Zoë"))).isEqualTo(zoe.dialog);
     assertThat(await(offline.findChat("Crew"))).isEqualTo(crew);
   }
+
+  @Test
+  void the_labels_that_the_client_displays_cannot_be_taken() {
+    User bot = named("Weather");
+    await(bot.chat.markAsBot());
+    ada.says(bot.dialog, "rain?");
+    assertThat(find("Weather (bot)")).isEqualTo(bot.dialog);
+
+    await(zoe.chat.setName("Weather (bot)"));
+    assertThatThrownBy(() -> find("Weather (bot)")).hasMessageContaining("ambiguous");
+    await(zoe.chat.setName("Note to self"));
+    assertThat(find("Note to self")).isEqualTo(ada.dialog);
+  }
 }

@@ -202,4 +202,28 @@ class OutboxTest {
     assertThat(delivered()).map(ChatMessage::text).containsExactly("old");
     assertThat(delivered()).hasSize(1);
   }
+
+  @Test
+  void a_file_that_was_replaced_by_a_link_is_not_sent() throws IOException {
+    Path path = Files.writeString(directory.resolve("notes.txt"), "public");
+    Outgoing message = Outgoing.of("").withFile(FileUpload.of(path));
+    offline(outbox -> await(outbox.add(ben.dialog, message)));
+
+    Files.delete(path);
+    Files.createSymbolicLink(path, Files.writeString(directory.resolve("private.txt"), "secret"));
+
+    assertThat(delivered()).isEmpty();
+    assertThat(rejected).singleElement().asString().contains("has changed");
+  }
+
+  @Test
+  void a_retry_also_sends_what_another_program_has_left() {
+    Outbox running = outbox(ada.chat);
+    offline(outbox -> add(outbox, "left"));
+
+    await(running.retry());
+    await(running.flush());
+
+    assertThat(ben.reads(ada.dialog)).map(ChatMessage::text).containsExactly("left");
+  }
 }

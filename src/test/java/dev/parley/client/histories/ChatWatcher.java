@@ -1,5 +1,7 @@
 package dev.parley.client.histories;
 
+import static dev.parley.client.Procedures.await;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -63,6 +65,8 @@ final class ChatWatcher {
   private synchronized void handle(ChatEvent event) {
     if (event instanceof ChatEvent.Received it && !isListed(it.message().chat())) {
       refresh();
+    } else if (event instanceof ChatEvent.Received || event instanceof ChatEvent.Changed) {
+      listInBackground();
     } else if (event instanceof ChatEvent.Failed it) {
       failureListener.accept(it.cause());
     } else if (event instanceof ChatEvent.Other it) {
@@ -99,15 +103,25 @@ final class ChatWatcher {
       isFetching = true;
       Future<?> fetched =
           connection.equals("live")
-              ? client.network().joinDue().transform(joined -> client.fetchAll())
+              ? plain.procedures().start(this::fetch)
               : Future.succeededFuture();
       fetched
-          .transform(done -> list())
+          .transform(done -> listInBackground())
           .onComplete(
               listed ->
                   refreshed(fetched.failed() || listed.failed() || listed.result().isLocal()));
     }
     publish();
+  }
+
+  private void fetch() {
+    await(client.network().joinDue().otherwiseEmpty());
+    await(client.fetchAll());
+  }
+
+  /** On a thread of the client, a direct call would block while it holds the lock. */
+  private Future<Answer<ConversationPage>> listInBackground() {
+    return plain.procedures().spawn(() -> await(list()));
   }
 
   private synchronized void refreshed(boolean hasFailed) {
