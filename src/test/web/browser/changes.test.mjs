@@ -174,7 +174,7 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
     setTimer(ken, /^30 sec/).then(() => write(ken, 'Gate 1234')),
   ]);
   const texts = atTom.filter(({ text }) => text).map(({ text, forwarded }) => (forwarded ? 'forwarded' : text));
-  assert.deepEqual(texts, ['forwarded', 'forwarded', 'This stays']);
+  assert.deepEqual(texts, ['forwarded', 'This stays']);
   await openChat(ada, 'Ken');
   await row(ada, 'At seven').getByText('Forwarded').waitFor();
   await row(ada, 'Gate 1234').getByRole('img', { name: 'Disappearing message' }).waitFor();

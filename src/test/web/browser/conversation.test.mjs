@@ -225,7 +225,8 @@ test('files go between the page and the terminal, and the page opens a key file 
   await other.getByRole('img', { name: 'In one piece.' }).waitFor();
   await write(other, 'And the rope.');
   await sent(other, 'And the rope.');
-  await sees(page, 'And the rope.');
+  const later = await chat('ken', 'secret', 'read', mara);
+  assert.match(later, /And the rope\./);
 });
 
 test('the code that the node prints makes an operator, and only one', async () => {

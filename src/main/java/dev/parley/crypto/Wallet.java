@@ -1,6 +1,5 @@
 package dev.parley.crypto;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.SecretFile;
@@ -20,8 +19,7 @@ import org.web3j.utils.Numeric;
  */
 public final class Wallet {
 
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final int MAX_FILE_LENGTH = 16 * 1024;
   private static final int MAX_SALT_LENGTH = 256;
@@ -95,23 +93,15 @@ public final class Wallet {
     if (wallet.path("version").asInt() != 3 || !crypto.isObject()) {
       throw new InvalidKey("not a wallet of version 3");
     }
-    require("aes-128-ctr", crypto, "cipher");
-    requireHex(crypto, "ciphertext", Secp256k1.PRIVATE_KEY_LENGTH);
-    requireHex(crypto.path("cipherparams"), "iv", IV_LENGTH);
-    requireHex(crypto, "mac", Keccak256.LENGTH);
-    requireBoundedDerivation(crypto);
+    WalletFile file = new WalletFile();
+    file.setVersion(3);
+    file.setCrypto(readCrypto(crypto));
     try {
-      // Only the validated object is passed on: a file can have it in both spellings.
-      WalletFile file = new WalletFile();
-      file.setVersion(3);
-      file.setCrypto(JSON.treeToValue(crypto, WalletFile.Crypto.class));
       ECKeyPair pair = org.web3j.crypto.Wallet.decrypt(new String(passphrase), file);
       return SigningKey.of(
           Numeric.toBytesPadded(pair.getPrivateKey(), Secp256k1.PRIVATE_KEY_LENGTH));
     } catch (CipherException e) {
       throw new InvalidKey("wrong passphrase");
-    } catch (IOException e) {
-      throw new InvalidKey("the wallet has a field of the wrong type");
     }
   }
 
@@ -126,30 +116,49 @@ public final class Wallet {
     }
   }
 
-  private static void requireBoundedDerivation(JsonNode crypto) {
-    JsonNode parameters = crypto.path("kdfparams");
-    requireHex(parameters, "salt", -1);
-    if (parameters.path("dklen").asInt() != DERIVED_KEY_LENGTH) {
-      throw new InvalidKey("the wallet's dklen must be 32");
-    }
-    String function = crypto.path("kdf").asText();
-    boolean isBounded =
-        switch (function) {
-          case "scrypt" ->
-              isBoundedScrypt(
-                  parameters.path("n").asInt(),
-                  parameters.path("r").asInt(),
-                  parameters.path("p").asInt());
-          case "pbkdf2" -> {
-            require("hmac-sha256", parameters, "prf");
-            int iterations = parameters.path("c").asInt();
-            yield iterations >= 1 && iterations <= MAX_PBKDF2_ITERATIONS;
-          }
+  /** Copies each validated field. Data binding would slow down the start of every command. */
+  private static WalletFile.Crypto readCrypto(JsonNode json) {
+    WalletFile.CipherParams cipher = new WalletFile.CipherParams();
+    cipher.setIv(hex(json.path("cipherparams"), "iv", IV_LENGTH));
+    WalletFile.Crypto crypto = new WalletFile.Crypto();
+    crypto.setCipher(require("aes-128-ctr", json, "cipher"));
+    crypto.setCipherparams(cipher);
+    crypto.setCiphertext(hex(json, "ciphertext", Secp256k1.PRIVATE_KEY_LENGTH));
+    crypto.setMac(hex(json, "mac", Keccak256.LENGTH));
+    crypto.setKdf(json.path("kdf").asText());
+    JsonNode parameters = json.path("kdfparams");
+    require(String.valueOf(DERIVED_KEY_LENGTH), parameters, "dklen");
+    crypto.setKdfparams(
+        switch (crypto.getKdf()) {
+          case "scrypt" -> readScrypt(parameters);
+          case "pbkdf2" -> readPbkdf2(parameters);
           default -> throw new InvalidKey("the wallet's kdf must be scrypt or pbkdf2");
-        };
-    if (!isBounded) {
-      throw new InvalidKey("the wallet's " + function + " parameters are out of bounds");
+        });
+    return crypto;
+  }
+
+  private static WalletFile.Aes128CtrKdfParams readPbkdf2(JsonNode json) {
+    WalletFile.Aes128CtrKdfParams pbkdf2 = new WalletFile.Aes128CtrKdfParams();
+    pbkdf2.setPrf(require("hmac-sha256", json, "prf"));
+    pbkdf2.setSalt(hex(json, "salt", -1));
+    pbkdf2.setC(json.path("c").asInt());
+    if (pbkdf2.getC() < 1 || pbkdf2.getC() > MAX_PBKDF2_ITERATIONS) {
+      throw new InvalidKey("the wallet's pbkdf2 parameters are out of bounds");
     }
+    return pbkdf2;
+  }
+
+  private static WalletFile.ScryptKdfParams readScrypt(JsonNode json) {
+    WalletFile.ScryptKdfParams scrypt = new WalletFile.ScryptKdfParams();
+    scrypt.setDklen(DERIVED_KEY_LENGTH);
+    scrypt.setSalt(hex(json, "salt", -1));
+    scrypt.setN(json.path("n").asInt());
+    scrypt.setR(json.path("r").asInt());
+    scrypt.setP(json.path("p").asInt());
+    if (!isBoundedScrypt(scrypt.getN(), scrypt.getR(), scrypt.getP())) {
+      throw new InvalidKey("the wallet's scrypt parameters are out of bounds");
+    }
+    return scrypt;
   }
 
   private static boolean isBoundedScrypt(int n, int r, int p) {
@@ -163,23 +172,23 @@ public final class Wallet {
         && p <= MAX_SCRYPT_WORK / blocks;
   }
 
-  private static void require(String expected, JsonNode node, String field) {
+  private static String require(String expected, JsonNode node, String field) {
     if (!expected.equals(node.path(field).asText())) {
       throw new InvalidKey("the wallet's " + field + " must be " + expected);
     }
+    return expected;
   }
 
   /** A field of hex digits; a negative {@code length} allows any that is reasonable. */
-  private static void requireHex(JsonNode node, String field, int length) {
+  private static String hex(JsonNode node, String field, int length) {
     String text = node.path(field).asText();
     int digits = text.length();
     if (length < 0 ? digits > 2 * MAX_SALT_LENGTH : digits != 2 * length) {
       throw new InvalidKey("the wallet's " + field + " has the wrong length");
     }
-    if (!node.path(field).isTextual()
-        || digits % 2 != 0
-        || !text.chars().allMatch(HexFormat::isHexDigit)) {
+    if (digits % 2 != 0 || !text.chars().allMatch(HexFormat::isHexDigit)) {
       throw new InvalidKey("the wallet's " + field + " must be hex digits");
     }
+    return text;
   }
 }

@@ -179,7 +179,7 @@ class EmbeddingIT {
         jars("bot").stream()
             .collect(
                 Collectors.partitioningBy(
-                    jar -> jar.matches("(secp256k1-kmp|crypto|utils)-.*"),
+                    jar -> jar.matches("(secp256k1-kmp|core|crypto|utils)-.*"),
                     Collectors.mapping(
                         jar -> "bot/target/lib/" + jar, Collectors.joining(File.pathSeparator))));
 

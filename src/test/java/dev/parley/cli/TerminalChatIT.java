@@ -27,10 +27,9 @@ class TerminalChatIT {
     String ben = KeyFiles.create(home.resolve("Ben").toString(), "secret");
     String ada = KeyFiles.create(home.resolve("Ada").toString(), "secret");
     try (JarNode first = JarNode.start(home.resolve("first"), Map.of())) {
-      String[] flags = {
-        "--data", "second", "--http", "127.0.0.1:" + FreePort.next(), "--bootstrap", first.address()
-      };
-      try (JarNode second = JarNode.in(home, Map.of(), flags)) {
+      String http = "127.0.0.1:" + FreePort.next();
+      Map<String, String> bootstrap = Map.of("PARLEY_P2P_BOOTSTRAP", first.address());
+      try (JarNode second = JarNode.at(http, home.resolve("second"), bootstrap)) {
         openTerminal("Ada", first);
         openTerminal("Ben", second);
         type("Ada", "/open " + ben + "\nAhoy\n");
@@ -51,7 +50,7 @@ class TerminalChatIT {
         sees("Ben", "Waiting to send");
         type("Ada", "Written meanwhile\n");
       }
-      try (JarNode restarted = JarNode.in(home, Map.of(), flags)) {
+      try (JarNode restarted = JarNode.at(http, home.resolve("second"), bootstrap)) {
         sees("Ada", "Ben> Written offline");
         sees("Ben", "Ada> Written meanwhile");
         assertThat(restarted.terminate()).isZero();

@@ -108,7 +108,7 @@ final class SendQueue implements Outbox.Listener {
     } catch (Outbox.FullException e) {
       throw new CallRefused(429, e.getMessage());
     } finally {
-      callers.values().remove(outcome);
+      callers.values().removeIf(outcome::equals);
     }
   }
 

@@ -47,7 +47,7 @@ public final class ContentText {
     };
   }
 
-  /** The names and sizes of files, and how to save them . */
+  /** The names and sizes of files, and how to save them. */
   public static String labels(List<Attachment> files, String save) {
     return files.stream().map(Attachment::label).collect(Collectors.joining(" ")) + save;
   }
