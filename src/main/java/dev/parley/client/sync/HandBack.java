@@ -118,14 +118,14 @@ final class HandBack {
           sync.api.missing(
               "messages",
               byChat.values().stream().flatMap(List::stream).map(Message::key).toList());
-      for (Map.Entry<Recipient, List<Message>> own : byChat.entrySet()) {
-        tookAll &= offerMessages(own.getKey(), own.getValue(), missing);
+      for (List<Message> own : byChat.values()) {
+        tookAll &= offerMessages(own, missing);
       }
     }
     return tookAll;
   }
 
-  private boolean offerMessages(Recipient chat, List<Message> copies, Set<Hash> missing) {
+  private boolean offerMessages(List<Message> copies, Set<Hash> missing) {
     SignedCopies signed = sync.storage.signed();
     // The user may have deleted a text since its copy was read.
     List<List<JsonObject>> lacking =
