@@ -2,9 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, describe, test, type TestContext } from 'node:test';
 import { MAX_TEXT } from 'engine/protocol/content';
-import { Database } from 'engine/store/database';
 import { type Chat, type Delivery, type Draft, type Parley, Refusal } from 'model';
-import { env } from './environment';
 import {
   backdate,
   fileProxy,
@@ -20,7 +18,6 @@ import {
   picture,
   refuse,
   reloaded,
-  settled,
   SLICE,
   stateAtNode,
   talk,
