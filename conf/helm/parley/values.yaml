@@ -44,9 +44,7 @@ poolSecret: ""
 # How long a node goes on serving after it was told to stop. The ingress must notice within this time.
 drainSeconds: 10
 
-# The Java heap of a node. A node needs about 500 MB beside it, so raise the memory below with it.
-heap: 512m
-
+# A node sizes its heap and its number of connections from the memory limit.
 resources:
   requests:
     cpu: 250m

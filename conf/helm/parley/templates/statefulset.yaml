@@ -12,8 +12,7 @@
   "PARLEY_HTTP_IDLE_TIMEOUT" "120s"
   "PARLEY_HTTP_METRICS_LISTEN" "0.0.0.0:9464"
   "PARLEY_P2P_LISTEN" "/ip4/0.0.0.0/tcp/4001"
-  "PARLEY_P2P_ANNOUNCE" (printf "/dns/$(POD_NAME).%s-nodes.%s.svc.%s/tcp/4001" $name .Release.Namespace .Values.clusterDomain)
-  "JAVA_OPTS" (printf "-Xmx%s" .Values.heap) }}
+  "PARLEY_P2P_ANNOUNCE" (printf "/dns/$(POD_NAME).%s-nodes.%s.svc.%s/tcp/4001" $name .Release.Namespace .Values.clusterDomain) }}
 {{- if .Values.backups.enabled }}
 {{- $_ := set $settings "PARLEY_BACKUP_DIRECTORY" "/backups" }}
 {{- end }}

@@ -19,9 +19,6 @@ final class ClientCapacity {
 
   private static final int MIN_CLIENTS = 16;
 
-  /** The heap that a node needs without clients, with peers and a busy writer. */
-  private static final long NODE_BYTES = 64 << 20;
-
   private final long files;
   private final long heap;
   private final Consumer<String> warning;
@@ -53,7 +50,7 @@ final class ClientCapacity {
   }
 
   private void warnOfHeap(ParleyOptions options) {
-    long needed = NODE_BYTES;
+    long needed = HttpLimits.NODE_BYTES;
     if (options.roles().contains(NodeRole.HTTP)) {
       HttpLimits http = options.http().limits();
       boolean hasTls = options.http().https().isOn();

@@ -6,6 +6,7 @@ import dev.parley.node.certificates.CertificateVerticle.Listener;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
 import dev.parley.node.http.HttpsPortUnavailable;
+import dev.parley.node.http.events.StreamQuota;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.network.EntranceOptions;
 import dev.parley.node.http.operator.OperatorOptions;
@@ -79,12 +80,25 @@ final class HttpPart implements NodePart {
         .compose(
             opened -> {
               service = opened;
+              logCapacity();
               closers.add(service::close);
               closers.add(p2p::closeWebSockets);
               return vertx.executeBlocking(this::writeUrl);
             })
         .compose(written -> keepCertificates(closers))
         .compose(kept -> answerWarnings());
+  }
+
+  private void logCapacity() {
+    Runtime runtime = Runtime.getRuntime();
+    int connections = options.http().limits().connections();
+    LOG.info(
+        "capacity: cores={} heap={}MiB api_verticles={} connections={} event_streams={}",
+        runtime.availableProcessors(),
+        runtime.maxMemory() >> 20,
+        service.instances(),
+        connections,
+        StreamQuota.maxStreams(connections));
   }
 
   int port() {

@@ -420,7 +420,11 @@ public record NodeConfig(
 
   static StoreOptions store(Settings settings, Path data) {
     StoreOptions defaults = StoreOptions.at(ParleyOptions.database(data));
-    long cache = settings.number("store.cache_mb", defaults.cacheBytes() / MIB, 8, 1 << 20);
+    long given = settings.number("store.cache_mb", 0, 0, 1 << 20);
+    if (given > 0 && given < 8) {
+      throw settings.wrong("store.cache_mb", "must be 0, or at least 8");
+    }
+    long cache = given == 0 ? defaults.cacheBytes() / MIB : given;
     return new StoreOptions(
         defaults.directory(),
         settings.choice("store.durability", defaults.durability(), Durability.class),

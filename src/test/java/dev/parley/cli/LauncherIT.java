@@ -1,9 +1,12 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.FreePort;
 import dev.parley.client.ApiNode;
+import dev.parley.node.store.db.OpenFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -16,11 +19,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shell script in front of the jar. */
 @Tag("slow")
@@ -53,6 +61,96 @@ class LauncherIT {
     Process process = builder.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes());
     return process.waitFor() + " " + output;
+  }
+
+  @AfterEach
+  void awaitBackgroundArchiving() throws IOException {
+    if (Files.isDirectory(cache.resolve("parley"))) {
+      for (Path one : caches()) {
+        await().until(() -> Files.notExists(one.resolve("new-archive")));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16, 4g, 16, 10000", "2, 1950m, 2, 10000", "16, 512m, 2, 1000"})
+  void a_node_is_sized_for_its_machine(int cores, String memory, int verticles, int streams)
+      throws Exception {
+    Map<String, String> environment =
+        Map.of(
+            "JAVA_OPTS",
+            "-XX:ActiveProcessorCount=%d -XX:MaxRAM=%s".formatted(cores, memory),
+            "XDG_CACHE_HOME",
+            cache.toString(),
+            "PARLEY_HTTP_PORT",
+            "0",
+            "PARLEY_DOMAIN",
+            "localhost",
+            "PARLEY_HTTPS_PORT",
+            String.valueOf(FreePort.next()),
+            "PARLEY_HTTPS_REDIRECT_PORT",
+            "0",
+            "PARLEY_HTTPS_ACME_URL",
+            "https://127.0.0.1:1/");
+    try (JarNode node =
+        new JarNode(Jar.process(directory, environment).command(launcher.toString(), "node"))) {
+      Matcher line =
+          Pattern.compile("capacity: cores=(\\d+) .* api_verticles=(\\d+) .* event_streams=(\\d+)")
+              .matcher(node.log());
+
+      assertThat(line.find()).as(node.log()).isTrue();
+      assertThat(line.group(1)).asInt().isEqualTo(cores);
+      assertThat(line.group(2)).asInt().isEqualTo(verticles);
+      assumeTrue(OpenFiles.limit() >= 2L * streams, "ulimit -n is too low");
+      assertThat(line.group(3)).asInt().isGreaterThanOrEqualTo(streams);
+    }
+  }
+
+  @Test
+  void the_defaults_of_all_servers_fit_into_the_smallest_heap() throws Exception {
+    Map<String, String> environment =
+        Map.of(
+            "JAVA_OPTS",
+            "-XX:MaxRAM=512m",
+            "XDG_CACHE_HOME",
+            cache.toString(),
+            "PARLEY_ROLES",
+            "store,p2p,http,demos-signaling,demos-l2ps",
+            "PARLEY_HTTP_PORT",
+            "0",
+            "PARLEY_DEMOS_SIGNALING_PORT",
+            "0",
+            "PARLEY_DEMOS_L2PS_PORT",
+            "0",
+            "PARLEY_DEMOS_L2PS_NETWORKS",
+            "club");
+    try (JarNode node =
+        new JarNode(Jar.process(directory, environment).command(launcher.toString(), "node"))) {
+      assertThat(node.log()).containsPattern("heap=15\\dMiB").doesNotContain("too small");
+    }
+  }
+
+  @Test
+  void a_command_ends_while_its_archive_is_still_being_written() throws Exception {
+    Path release = directory.resolve("release");
+    Path bin = Files.createDirectory(directory.resolve("bin"));
+    // The launcher archives under nice, so this script holds that step.
+    Path nice =
+        Files.writeString(
+            bin.resolve("nice"),
+            "#!/bin/sh\nuntil [ -f '%s' ]; do sleep 0.1; done\nexec \"$@\"\n".formatted(release));
+    assertThat(nice.toFile().setExecutable(true)).isTrue();
+    Map<String, String> path = Map.of("PATH", bin + ":" + System.getenv("PATH"));
+    try {
+      assertThat(run(path, "chat", "--help")).startsWith("0 ");
+      assertThat(run(path, "chat", "--help")).startsWith("0 ");
+      assertThat(archives()).isEmpty();
+    } finally {
+      Files.createFile(release);
+    }
+
+    awaitBackgroundArchiving();
+    assertThat(archives()).containsExactly("client.jsa");
   }
 
   private List<String> archives() throws IOException {
@@ -107,6 +205,7 @@ class LauncherIT {
 
       Shell.newKey(Path.of(key), environment);
       assertThat(run(environment, inbox)).startsWith("0 ");
+      awaitBackgroundArchiving();
       assertThat(archives()).containsExactly("client.jsa");
 
       environment.put("JAVA_OPTS", "-Xlog:class+load");

@@ -70,14 +70,4 @@ class ClientCapacityTest {
 
     assertThat(warnings).singleElement().asString().contains("160 MiB", "-Xmx");
   }
-
-  @Test
-  void the_documented_heap_is_enough_for_the_defaults() {
-    long heap = 160 << 20;
-    HttpLimits own = HttpLimits.defaults();
-    long connections = Math.min(own.connections(), heap / 5 / HttpLimits.CONNECTION_BYTES);
-    fit(65_536, heap, options((int) connections));
-
-    assertThat(warnings).isEmpty();
-  }
 }

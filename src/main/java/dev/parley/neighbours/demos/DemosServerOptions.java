@@ -53,9 +53,6 @@ public record DemosServerOptions(
   public static final DemosServerOptions NONE =
       new DemosServerOptions(null, null, MailRetention.DEFAULT);
 
-  /** The heap that an idle client takes. */
-  private static final int SOCKET_BYTES = 10 * 1024;
-
   public DemosServerOptions withSignaling(SignalingServerOptions signaling) {
     return new DemosServerOptions(signaling, l2ps, keeping);
   }
@@ -80,7 +77,7 @@ public record DemosServerOptions(
   @Override
   public long heapBytes() {
     long buffers = limits().mapToLong(one -> one.arrivingBytes() + one.unsentBytes()).sum();
-    return buffers + (long) connections() * SOCKET_BYTES;
+    return buffers + (long) connections() * SocketLimits.SOCKET_BYTES;
   }
 
   @Override

@@ -86,6 +86,11 @@ public final class HttpService {
     return mounted.router();
   }
 
+  /** Returns the number of API verticles; 0 if the node has no server of its own. */
+  public int instances() {
+    return verticles.size();
+  }
+
   /** The port of the API; -1 if the node has no server of its own. */
   public int port() {
     return verticles.isEmpty() ? -1 : verticles.get(0).port();

@@ -3,7 +3,8 @@ package dev.parley.neighbours.demos.server;
 import java.time.Duration;
 
 /**
- * Limits for the clients of one server. Start from {@link #DEFAULT}.
+ * Limits for the clients of one server. Start from {@link #DEFAULT}, which has the values below
+ * unless the heap is small.
  *
  * @param messageBytes the size of one message, 1 MiB; a longer one ends the connection
  * @param sockets the number of open sockets, 10 000; further ones are closed at once
@@ -36,20 +37,31 @@ public record SocketLimits(
     Duration pongTimeout,
     Duration arrival) {
 
-  public static final SocketLimits DEFAULT =
-      new SocketLimits(
-          1 << 20,
-          10_000,
-          1_000,
-          16 << 20,
-          32 << 20,
-          4 << 20,
-          256,
-          2_000,
-          10_000,
-          Duration.ofSeconds(100),
-          Duration.ofSeconds(16),
-          Duration.ofSeconds(60));
+  /** The heap that an idle client takes. */
+  public static final int SOCKET_BYTES = 10 * 1024;
+
+  public static final SocketLimits DEFAULT = forHeap(Runtime.getRuntime().maxMemory());
+
+  /** Lowers the buffers and the number of sockets until both servers fit beside a node. */
+  private static SocketLimits forHeap(long heapBytes) {
+    long budget = (heapBytes - (100 << 20)) / 5;
+    long arriving = Math.max(5 << 20, Math.min(16 << 20, budget / 9));
+    long unsent = Math.max(4 << 20, Math.min(32 << 20, budget / 9 * 2));
+    long sockets = Math.max(100, Math.min(10_000, (budget - arriving - unsent) / SOCKET_BYTES));
+    return new SocketLimits(
+        1 << 20,
+        (int) sockets,
+        1_000,
+        arriving,
+        unsent,
+        4 << 20,
+        256,
+        2_000,
+        10_000,
+        Duration.ofSeconds(100),
+        Duration.ofSeconds(16),
+        Duration.ofSeconds(60));
+  }
 
   public SocketLimits withMessageBytes(int messageBytes) {
     return new SocketLimits(

@@ -42,7 +42,12 @@ public final class StreamQuota {
   public StreamQuota(EventStreamLimits limits, int connections) {
     this.perUser = limits.perUser();
     this.perIp = limits.perIp();
-    this.max = Math.max(1, connections / 4 * 3);
+    this.max = maxStreams(connections);
+  }
+
+  /** Returns how many of the connections may be streams. The others stay free for requests. */
+  public static int maxStreams(int connections) {
+    return Math.max(1, connections / 4 * 3);
   }
 
   /**

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param memoryBytes memory for requests and responses, from a body's first byte until the client
  *     has the response, a fifth of the heap; above it requests wait for up to 5 s, then 503
  * @param inFlight complete requests without a response, 2 400; above it 503
- * @param connections open connections, 20 000, or fewer if the heap is small; above it a new one
+ * @param connections open connections, 50 000, or fewer if the heap is small; above it a new one
  *     replaces an idle one
  * @param connectionsPerIp the same for one IPv4 address or IPv6 /64, 1 000; not behind a trusted
  *     proxy
@@ -40,6 +40,12 @@ public record HttpLimits(
 
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
+  /** The heap that a node needs without clients, with peers and a busy writer. */
+  public static final long NODE_BYTES = 64 << 20;
+
+  /** The share of the heap for open connections. */
+  private static final long CONNECTIONS_HEAP = Math.max(HEAP / 5, (HEAP - NODE_BYTES) / 5 * 2);
+
   public HttpLimits {
     positive(memoryBytes, "memoryBytes");
     positive(inFlight, "inFlight");
@@ -56,7 +62,7 @@ public record HttpLimits(
     return new HttpLimits(
         HEAP / 5,
         2_400,
-        (int) Math.min(20_000, HEAP / 5 / CONNECTION_BYTES),
+        (int) Math.min(50_000, CONNECTIONS_HEAP / CONNECTION_BYTES),
         1_000,
         8 * 1024,
         4 * 1024,
@@ -117,9 +123,9 @@ public record HttpLimits(
         request);
   }
 
-  /** These limits, with no more connections than fit into a fifth of the heap if they use TLS. */
+  /** These limits, with no more connections than fit into the heap if they use TLS. */
   public HttpLimits forTls() {
-    int fitting = (int) Math.min(connections, HEAP / 5 / TLS_CONNECTION_BYTES);
+    int fitting = (int) Math.min(connections, CONNECTIONS_HEAP / TLS_CONNECTION_BYTES);
     return withConnections(fitting, connectionsPerIp);
   }
 
