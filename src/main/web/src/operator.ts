@@ -52,6 +52,8 @@ export interface NodeState {
     readonly now: Time;
     readonly log: { readonly level: LogLevel; readonly until: Time | null } | null;
   };
+  /** New records from other nodes since the start. */
+  readonly records_received: number;
   readonly peer_count: number;
   readonly peers: readonly Peer[];
   readonly bootstrap: readonly Bootstrap[];

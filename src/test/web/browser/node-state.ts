@@ -42,6 +42,7 @@ export function well(now: number): NodeState {
     state: 'well',
     problems: [],
     node: { peer_id: SELF, version: '0.1.0', started: now - 3 * DAY, now, log: { level: 'info', until: null } },
+    records_received: 1_601,
     peer_count: 3,
     peers: [
       peer(PEERS[0], now, {}),
@@ -108,6 +109,7 @@ export function unprepared(now: number): NodeState {
 export function alone(now: number): NodeState {
   return {
     ...well(now),
+    records_received: 0,
     peer_count: 0,
     peers: [],
     bootstrap: [],

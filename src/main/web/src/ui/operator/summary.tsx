@@ -68,12 +68,21 @@ export function syncSummary({ peers, peer_count: count }: NodeState): string {
   return same === count ? t('sync.all', { count }) : t('sync.some', { count, same });
 }
 
-export function NodeFigures({ state: { messages, disk } }: { state: NodeState }): JSX.Element {
+export function NodeFigures({
+  state: { messages, disk, records_received: received },
+}: {
+  state: NodeState;
+}): JSX.Element {
   const fullIn = disk.full_in_ms;
   return (
     <>
       <Figure name={t('figure.messages')} value={messages.total?.toLocaleString(locale.value)}>
-        {messages.per_minute !== null && t('figure.messages.rate', { rate: messages.per_minute })}
+        {[
+          messages.per_minute !== null && t('figure.messages.rate', { rate: messages.per_minute }),
+          received > 0 && t('figure.messages.received', { received }),
+        ]
+          .filter(Boolean)
+          .join(' · ')}
       </Figure>
       <Figure name={t('figure.storage')} value={disk.used === null ? null : bytes(disk.used)}>
         {disk.free !== null && t('figure.storage.free', { size: bytes(disk.free) })}

@@ -204,6 +204,10 @@ final class NetworkView {
   }
 
   private void totals() {
+    JsonObject received = network.getJsonObject("received");
+    line(
+        "records %s new from peers, %s duplicates"
+            .formatted(number(received, "stored"), number(received, "duplicates")));
     JsonObject gossip = network.getJsonObject("gossip");
     line(
         "gossip  out %s messages of %s records, in %s messages of %s records"

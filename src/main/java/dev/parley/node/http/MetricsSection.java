@@ -125,6 +125,7 @@ public final class MetricsSection implements GeneratedSection {
         Gossip.NONE,
         Sync.NONE,
         Discovery.NONE,
-        NetworkState.Files.NONE);
+        NetworkState.Files.NONE,
+        NetworkState.Received.NONE);
   }
 }

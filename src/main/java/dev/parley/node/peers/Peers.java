@@ -86,7 +86,8 @@ public final class Peers {
         gossip.state(),
         sync.state(),
         discovery,
-        files);
+        files,
+        verifier.received());
   }
 
   LastSeenPeers contacts() {

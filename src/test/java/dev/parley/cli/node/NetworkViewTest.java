@@ -35,6 +35,7 @@ class NetworkViewTest {
               == in the mesh   -- connected only   > dialled by this node   < by the peer
               =3s held the same 3 s ago   -7 +2 missing here and there   ? never compared
 
+            records 96 new from peers, 3 duplicates
             gossip  out 10 messages of 25 records, in 1.2k messages of 90k records
                     0 rejected, 1 ignored, 0 dropped; commits p50 0.9ms, p99 14ms
             sync    30 sessions, 0 failed; 2 records in, 5 out, 0 refused; 51kB, 61 trips
@@ -133,6 +134,7 @@ class NetworkViewTest {
                "round_trips": 61, "signature_checks": 92},
               "files": {"missing": 2, "missing_bytes": 30000000, "fetched_bytes": 700000,
                "served_bytes": 50000, "wrong_pieces": 0},
+              "received": {"stored": 96, "duplicates": 3},
               "discovery": {"known": 4, "routing_table": 3, "mode": "server"}}}
             """
                 .formatted(NAME, NAME))

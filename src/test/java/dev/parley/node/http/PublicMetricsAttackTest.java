@@ -43,7 +43,8 @@ class PublicMetricsAttackTest {
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
             new NetworkState.Discovery(0, 0, "off", false, warnings, List.of(), List.of()),
-            NetworkState.Files.NONE);
+            NetworkState.Files.NONE,
+            NetworkState.Received.NONE);
     try (TestNode node = TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics())) {
       node.network().says(state);
 

@@ -106,7 +106,8 @@ class EndedLinksTest {
             alone.gossip(),
             alone.sync(),
             alone.discovery(),
-            NetworkState.Files.NONE);
+            NetworkState.Files.NONE,
+            NetworkState.Received.NONE);
     vertx.eventBus().consumer(network.first().addresses().network(), ask -> ask.reply(behind));
 
     assertThat(linksAfter(Duration.ofHours(2))).contains(used);

@@ -96,7 +96,8 @@ class IntegrityVerticleTest {
               NetworkState.Gossip.NONE,
               NetworkState.Sync.NONE,
               NetworkState.Discovery.NONE,
-              NetworkState.Files.NONE);
+              NetworkState.Files.NONE,
+              NetworkState.Received.NONE);
       vertx.eventBus().consumer(addresses.network(), asked -> asked.reply(state));
       look(vertx, store.database);
       await().until(() -> store.database.damage().isComplete());

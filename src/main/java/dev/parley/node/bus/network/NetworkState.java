@@ -21,7 +21,8 @@ public record NetworkState(
     Gossip gossip,
     Sync sync,
     Discovery discovery,
-    Files files) {
+    Files files,
+    Received received) {
 
   /** The state of a node without peers. */
   public static final NetworkState ALONE =
@@ -33,7 +34,8 @@ public record NetworkState(
           Gossip.NONE,
           Sync.NONE,
           Discovery.NONE,
-          Files.NONE);
+          Files.NONE,
+          Received.NONE);
 
   public NetworkState {
     addresses = List.copyOf(addresses);
@@ -50,6 +52,17 @@ public record NetworkState(
    * @param strangerBytes the part of them whose authors have no add in the roster
    */
   public record Contact(String id, long lastSeen, long equalAt, long bytes, long strangerBytes) {}
+
+  /**
+   * The valid records that peers have sent since the start, by any protocol.
+   *
+   * @param stored those that were new
+   * @param duplicates those that this node already had
+   */
+  public record Received(long stored, long duplicates) {
+
+    public static final Received NONE = new Received(0, 0);
+  }
 
   /**
    * A connected peer.

@@ -37,6 +37,8 @@ public final class NetworkJson {
     json.name("peers").array();
     shown(state).forEach(peer -> peer(json, peer, withPeers));
     json.endArray();
+    json.name("received").object().field("stored", state.received().stored());
+    json.field("duplicates", state.received().duplicates()).end();
     gossip(json.name("gossip").object(), state.gossip()).end();
     sync(json.name("sync").object(), state.sync()).end();
     files(json.name("files").object(), state.files()).end();

@@ -42,6 +42,7 @@ public final class NetworkMetrics {
             .baseUnit("seconds")
             .register(registry);
     peers();
+    received();
     gossip();
     sync();
     files();
@@ -108,6 +109,13 @@ public final class NetworkMetrics {
         "Peers in the Kademlia routing table",
         Tags.empty(),
         all -> all.discovery().routingTable());
+  }
+
+  private void received() {
+    String name = "parley.network.records";
+    String description = "Valid records received from peers, by gossip, sync or any other protocol";
+    counter(name, description, outcome("stored"), all -> all.received().stored());
+    counter(name, description, outcome("duplicate"), all -> all.received().duplicates());
   }
 
   private void gossip() {

@@ -53,6 +53,7 @@ final class OperatorJson {
     json.endArray();
     node();
     certificate(certificates.current());
+    json.field("records_received", network.received().stored());
     json.field("peer_count", network.peers().size()).name("peers").array();
     seen.peers().stream().limit(MAX_PEERS).forEach(this::peer);
     json.endArray().name("bootstrap").array();

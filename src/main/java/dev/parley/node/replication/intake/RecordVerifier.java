@@ -6,6 +6,7 @@ import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
@@ -17,6 +18,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -35,6 +37,8 @@ public final class RecordVerifier implements Replica {
   private final WorkerPool workers;
   private final PeerBytes peerBytes;
   private final PeerByteLimit limit;
+  private final LongAdder newRecords = new LongAdder();
+  private final LongAdder duplicates = new LongAdder();
 
   public RecordVerifier(RecordStore store, Signatures signatures, WorkerPool workers) {
     this(store, signatures, workers, PeerByteLimit.none());
@@ -113,7 +117,7 @@ public final class RecordVerifier implements Replica {
     return submitValid(records, store::submit);
   }
 
-  private static Future<List<Outcome>> submitValid(
+  private Future<List<Outcome>> submitValid(
       List<Verified> records, Function<List<SignedRecord>, Future<List<Outcome>>> writer) {
     List<SignedRecord> valid = new ArrayList<>(records.size());
     for (Verified one : records) {
@@ -121,7 +125,26 @@ public final class RecordVerifier implements Replica {
         valid.add(one.record());
       }
     }
-    return valid.isEmpty() ? Future.succeededFuture(List.of()) : writer.apply(valid);
+    return valid.isEmpty()
+        ? Future.succeededFuture(List.of())
+        : writer.apply(valid).onSuccess(this::countReceived);
+  }
+
+  private void countReceived(List<Outcome> outcomes) {
+    for (Outcome outcome : outcomes) {
+      switch (outcome.status()) {
+        case STORED -> newRecords.increment();
+        case KNOWN -> duplicates.increment();
+        case REFUSED -> {}
+      }
+    }
+  }
+
+  /**
+   * Returns the totals of all replication protocols, since each stores its records through here.
+   */
+  public NetworkState.Received received() {
+    return new NetworkState.Received(newRecords.sum(), duplicates.sum());
   }
 
   /**

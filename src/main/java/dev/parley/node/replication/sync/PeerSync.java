@@ -7,6 +7,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Limits;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -47,6 +48,7 @@ final class PeerSync {
   /** The domains that the peer has, as far as this node knows. */
   private final Set<Domain> shared = EnumSet.allOf(Domain.class);
 
+  private final long connectedAt;
   private final boolean dialled;
   private final boolean tellsTime;
   private final boolean speaksTrees;
@@ -63,13 +65,15 @@ final class PeerSync {
   private int failures;
   private int doublings;
   private boolean urgentScheduled;
+  private boolean caughtUp;
 
   /**
    * @param dialled whether this node chose the peer
    * @param tellsTime whether the peer supports version 2, which reports the time
    * @param speaksTrees whether it supports version 1
    */
-  PeerSync(PeerId peer, boolean dialled, boolean tellsTime, boolean speaksTrees) {
+  PeerSync(PeerId peer, long connectedAt, boolean dialled, boolean tellsTime, boolean speaksTrees) {
+    this.connectedAt = connectedAt;
     this.peer = peer;
     this.dialled = dialled;
     this.tellsTime = tellsTime;
@@ -211,6 +215,18 @@ final class PeerSync {
   void succeeded() {
     failures = 0;
     retryAt = 0;
+  }
+
+  /**
+   * Records a complete session, and returns whether it is the first that covers all records from
+   * before the connection. Earlier sessions leave out the newest ones, which gossip has missed.
+   */
+  boolean markCaughtUp(long sessionStartedAt) {
+    if (caughtUp || sessionStartedAt - connectedAt < Limits.LIVE_EDGE_MS) {
+      return false;
+    }
+    caughtUp = true;
+    return true;
   }
 
   boolean mayBeAsked(long now) {

@@ -202,12 +202,9 @@ final class RangeSync implements DomainSync {
         .onSuccess(done -> streams.forEach(stream -> stream.rest().ifPresent(tasks::add)));
   }
 
-  /** A peer that streams the range itself never gets it from several nodes at once. */
   private Future<Void> offer(RangeTask task) {
     Future<Void> pushed =
-        listener.needsPush(domain)
-            ? PushPhase.ofRange(context, task.range())
-            : Future.succeededFuture();
+        stats.needsPush() ? PushPhase.ofRange(context, task.range()) : Future.succeededFuture();
     return pushed.onSuccess(done -> stats.differs(0, task.own()));
   }
 

@@ -19,7 +19,7 @@ final class SessionStats {
     /** Takes the result of storing some records of the peer. */
     default void stored(Stored records) {}
 
-    /** Whether the peer has left large gaps in a domain unfilled for several sessions. */
+    /** Whether the peer has not pulled its missing records of a domain for several sessions. */
     default boolean needsPush(Domain domain) {
       return false;
     }
@@ -52,6 +52,14 @@ final class SessionStats {
 
   void equal(boolean equal) {
     this.equal = equal;
+  }
+
+  /**
+   * Whether to send the records that the peer lacks. Normally each node pulls its own, because all
+   * peers of a node would otherwise push the same gap at once.
+   */
+  boolean needsPush() {
+    return listener.needsPush(domain);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.intake.Replica.Stored;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -60,6 +61,9 @@ public final class Sync implements PeerListener {
   /** Whether the first of {@link #peers} is next, before all urgent ones. */
   private boolean tickDue;
 
+  /** The peer whose session starts when the running bulk transfer ends; null if none waits. */
+  private PeerSync deferred;
+
   private Function<PeerId, Future<Void>> preparation = peer -> Future.succeededFuture();
   private Function<PeerId, Future<LongConsumer>> positions =
       peer -> Future.succeededFuture(completeBeforeMs -> {});
@@ -73,7 +77,7 @@ public final class Sync implements PeerListener {
     this.options = options;
     this.firstSync = new FirstSync(loop);
     this.penalties = new PeerPenalties(host, options);
-    this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::punish);
+    this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::received);
     protocol.exemptFromLimit(id -> peers.containsKey(id) && isUnlimited(peers.get(id)));
     host.addListener(this);
   }
@@ -96,9 +100,13 @@ public final class Sync implements PeerListener {
     startSessions();
   }
 
-  private void punish(PeerId peer, int forgedRecords) {
-    counters.refused += forgedRecords;
-    penalties.add(peer, forgedRecords);
+  /** Accounts for records from a peer, whether they were pulled or pushed. */
+  private void received(PeerId peer, Stored records) {
+    counters.stored += records.stored();
+    counters.refused += records.forged();
+    if (records.forged() > 0) {
+      penalties.add(peer, records.forged());
+    }
   }
 
   /** Whether a peer speaks a version of the sync protocol. */
@@ -113,6 +121,7 @@ public final class Sync implements PeerListener {
       PeerSync peer =
           new PeerSync(
               id,
+              loop.now(),
               connection.isInitiator(),
               info.speaks(SyncProtocol.RANGES),
               info.speaks(SyncProtocol.TREES));
@@ -122,9 +131,15 @@ public final class Sync implements PeerListener {
   }
 
   @Override
-  public void disconnected(PeerId peer) {
-    peers.remove(peer);
-    urgent.remove(peer);
+  public void disconnected(PeerId id) {
+    PeerSync peer = peers.remove(id);
+    urgent.remove(id);
+    if (peer == deferred) {
+      deferred = null;
+    }
+    if (peer != null && !peer.states().isEmpty()) {
+      LOG.info("lost peer {}; {} still connected", id, peers.size());
+    }
   }
 
   private void scheduleUrgent(PeerSync peer, long delayMillis) {
@@ -170,7 +185,20 @@ public final class Sync implements PeerListener {
 
   private void startSessions() {
     for (PeerSync next = next(); next != null; next = next()) {
+      if (sessions.values().stream().anyMatch(SyncSession::mayBeBulkTransfer)) {
+        defer(next);
+        return;
+      }
+      deferred = null;
       startSession(next);
+    }
+  }
+
+  /** Reserves the next session for a peer, so that it waits for one transfer at most. */
+  private void defer(PeerSync peer) {
+    if (deferred == null) {
+      deferred = peer;
+      loop.schedule(SyncSession.STARTUP_MILLIS, this::startSessions);
     }
   }
 
@@ -178,6 +206,9 @@ public final class Sync implements PeerListener {
   private PeerSync next() {
     if (!active) {
       return null;
+    }
+    if (deferred != null) {
+      return deferred;
     }
     if (tickDue) {
       PeerSync leastRecent = first(peers.values());
@@ -199,12 +230,10 @@ public final class Sync implements PeerListener {
         .orElse(null);
   }
 
-  /** A session exchanges records in both directions, so two nodes need only one. */
   private boolean mayBeAsked(PeerSync peer) {
     return !sessions.containsKey(peer.peer())
         && peer.mayBeAsked(loop.now())
-        && (isUnlimited(peer) || verifier.debtMillis(peer.peer().toString()) == 0)
-        && !protocol.isServing(peer.peer());
+        && (isUnlimited(peer) || verifier.debtMillis(peer.peer().toString()) == 0);
   }
 
   /** A new node must be able to get everything from the peers that it chose. */
@@ -214,8 +243,8 @@ public final class Sync implements PeerListener {
 
   /**
    * One session makes progress at a time, else several peers would send the same records. But a
-   * peer that this node chose never waits for one that has dialled it: strangers could take turns
-   * for ever, each with a few new records.
+   * peer that this node chose waits for one that has dialled it only during a bulk transfer:
+   * strangers could take turns for ever, each with a few new records.
    */
   private boolean mayStart(PeerSync peer) {
     List<SyncSession> before =
@@ -229,7 +258,7 @@ public final class Sync implements PeerListener {
     urgent.remove(peer.peer());
     peers.remove(peer.peer());
     peers.put(peer.peer(), peer);
-    SyncSession session = new SyncSession(loop, peer, counters, this::punish);
+    SyncSession session = new SyncSession(loop, peer, counters, this::received);
     sessions.put(peer.peer(), session);
     Future<LongConsumer> position =
         preparation.apply(peer.peer()).compose(prepared -> positions.apply(peer.peer()));
@@ -258,6 +287,12 @@ public final class Sync implements PeerListener {
       LOG.debug("compared with {} in {} ms: equal", peer.peer(), session.millis());
     } else {
       LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
+    }
+    if (session.completeBeforeMs() > 0 && peer.markCaughtUp(loop.now() - session.millis())) {
+      LOG.info(
+          "caught up with peer {}; {} records received from peers since the start",
+          peer.peer(),
+          verifier.received().stored());
     }
     if (session.isFinished()) {
       firstSync.sessionFinished(session.millis());

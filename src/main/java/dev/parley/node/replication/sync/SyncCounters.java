@@ -20,7 +20,6 @@ final class SyncCounters {
     equal += report.equal() ? 1 : 0;
     missingHere += report.missing();
     missingThere += report.surplus();
-    stored += report.fetched().stored();
     pushed += report.pushed();
   }
 

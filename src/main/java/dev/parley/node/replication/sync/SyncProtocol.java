@@ -1,6 +1,5 @@
 package dev.parley.node.replication.sync;
 
-import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
@@ -12,6 +11,7 @@ import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.replication.intake.Replica;
+import dev.parley.node.replication.intake.Replica.Stored;
 import dev.parley.node.replication.intake.WorkerPool;
 import dev.parley.node.replication.sync.wire.SyncCodec;
 import dev.parley.protocol.Domain;
@@ -19,7 +19,7 @@ import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.ObjIntConsumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** The sync protocol on a libp2p host: answers peers, and opens sessions with them. */
@@ -75,17 +75,18 @@ final class SyncProtocol {
 
   /** Without worker threads. */
   SyncProtocol(Host host, Replica replica) {
-    this(host, replica, WorkerPool.INLINE, (peer, forged) -> {});
+    this(host, replica, WorkerPool.INLINE, (peer, records) -> {});
   }
 
   /**
-   * @param forgeries takes how many forged records a peer has pushed
+   * @param received takes the outcome of the records that a peer has pushed
    */
-  SyncProtocol(Host host, Replica replica, WorkerPool workers, ObjIntConsumer<PeerId> forgeries) {
+  SyncProtocol(
+      Host host, Replica replica, WorkerPool workers, BiConsumer<PeerId, Stored> received) {
     this.host = host;
     this.replica = replica;
     this.workers = workers;
-    this.shared = SyncServer.Shared.of(workers, this::maxRecordBytes, forgeries);
+    this.shared = SyncServer.Shared.of(workers, this::maxRecordBytes, received);
     host.handle(TREES, LIMITS, this::accept);
     host.handle(RANGES, LIMITS, this::accept);
   }
@@ -138,16 +139,6 @@ final class SyncProtocol {
   private PeerReplica replicaFor(PeerId peer, boolean isPush) {
     return new PeerReplica(
         replica, host.loop(), peer.toString(), isPush, () -> unlimited.test(peer));
-  }
-
-  /** Whether a peer has opened a session with this node. */
-  boolean isServing(PeerId peer) {
-    Connection connection = host.connection(peer);
-    return connection != null
-        && connection.streams().stream()
-            .filter(stream -> !stream.isInitiator())
-            .map(Stream::protocol)
-            .anyMatch(protocol -> RANGES.equals(protocol) || TREES.equals(protocol));
   }
 
   /** Opens a stream in the first of these versions that the peer supports. */

@@ -6,6 +6,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.replication.intake.Replica;
+import dev.parley.node.replication.intake.Replica.Stored;
 import dev.parley.node.replication.intake.WorkerPool;
 import dev.parley.node.replication.sync.sketch.Sketch;
 import dev.parley.node.replication.sync.wire.ShortDigests;
@@ -19,8 +20,8 @@ import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
 /** Answers the requests of one peer on one stream, in both versions of the protocol. */
@@ -44,7 +45,7 @@ final class SyncServer {
    * @param reads limits how many reads of the store run at the same time
    * @param pushes limits how many pushes are decoded and stored at the same time
    * @param maxRecordBytes where the next answer is cut
-   * @param forgeries takes how many forged records a peer has pushed
+   * @param received takes the outcome of the records that a peer has pushed
    */
   record Shared(
       FairQueue reads,
@@ -52,7 +53,7 @@ final class SyncServer {
       SketchCache sketches,
       WorkerPool workers,
       IntSupplier maxRecordBytes,
-      ObjIntConsumer<PeerId> forgeries) {
+      BiConsumer<PeerId, Stored> received) {
 
     /** Half of the usual number of reader verticles: the others are for the users. */
     private static final int MAX_READS = 2;
@@ -61,14 +62,14 @@ final class SyncServer {
     private static final int MAX_PUSHES = 2;
 
     static Shared of(
-        WorkerPool workers, IntSupplier maxRecordBytes, ObjIntConsumer<PeerId> forgeries) {
+        WorkerPool workers, IntSupplier maxRecordBytes, BiConsumer<PeerId, Stored> received) {
       return new Shared(
           new FairQueue(MAX_READS),
           new FairQueue(MAX_PUSHES),
           new SketchCache(),
           workers,
           maxRecordBytes,
-          forgeries);
+          received);
     }
   }
 
@@ -163,11 +164,7 @@ final class SyncServer {
             replica,
             pushed.domain(),
             pushed.records(),
-            chunk -> {
-              if (chunk.forged() > 0) {
-                shared.forgeries().accept(peer, chunk.forged());
-              }
-            })
+            chunk -> shared.received().accept(peer, chunk))
         .map(
             done ->
                 new SyncAnswer.Push(

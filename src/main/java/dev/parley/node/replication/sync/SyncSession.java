@@ -13,7 +13,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.function.ObjIntConsumer;
+import java.util.function.BiConsumer;
 
 /**
  * Compares all domains with one peer, one after the other. After a failure in one domain, the next
@@ -26,6 +26,11 @@ final class SyncSession implements SessionStats.Listener {
 
   private static final int MIN_RECORDS = 16;
 
+  /** The time that a session has to find a gap, before its rate of records is judged. */
+  static final long STARTUP_MILLIS = 2_000;
+
+  private static final int BULK_RECORDS_PER_SECOND = 200;
+
   /** After this time a domain makes way for the next, if it has moved records. */
   private static final long DOMAIN_MILLIS = 25_000;
 
@@ -35,7 +40,7 @@ final class SyncSession implements SessionStats.Listener {
   private final Loop loop;
   private final PeerSync peer;
   private final SyncCounters counters;
-  private final ObjIntConsumer<PeerId> forgeries;
+  private final BiConsumer<PeerId, Stored> received;
   private final long startedAt;
   private final Deque<Domain> domains = new ArrayDeque<>();
   private final Promise<Void> result = Promise.promise();
@@ -64,11 +69,12 @@ final class SyncSession implements SessionStats.Listener {
   /** The end of the span that is compared in this domain; 0 if the peer has not told it. */
   private long edgeMs;
 
-  SyncSession(Loop loop, PeerSync peer, SyncCounters counters, ObjIntConsumer<PeerId> forgeries) {
+  SyncSession(
+      Loop loop, PeerSync peer, SyncCounters counters, BiConsumer<PeerId, Stored> received) {
     this.loop = loop;
     this.peer = peer;
     this.counters = counters;
-    this.forgeries = forgeries;
+    this.received = received;
     this.startedAt = loop.now();
     this.progressAt = startedAt;
   }
@@ -178,10 +184,8 @@ final class SyncSession implements SessionStats.Listener {
   @Override
   public void stored(Stored records) {
     stored += records.stored();
-    if (records.forged() > 0) {
-      ended = true;
-      forgeries.accept(peer.peer(), records.forged());
-    }
+    ended |= records.forged() > 0;
+    received.accept(peer.peer(), records);
   }
 
   boolean isStalled() {
@@ -190,6 +194,11 @@ final class SyncSession implements SessionStats.Listener {
       progressAt = loop.now();
     }
     return loop.now() - progressAt > STALLED_MILLIS;
+  }
+
+  /** Whether the session has just started or is filling a gap, which another would fetch again. */
+  boolean mayBeBulkTransfer() {
+    return !isStalled() && millis() - STARTUP_MILLIS < stored * 1_000 / BULK_RECORDS_PER_SECOND;
   }
 
   /** Ends the session as a failed one. */

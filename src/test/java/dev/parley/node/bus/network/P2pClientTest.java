@@ -162,7 +162,8 @@ class P2pClientTest {
         NetworkState.Gossip.NONE,
         NetworkState.Sync.NONE,
         NetworkState.Discovery.NONE,
-        NetworkState.Files.NONE);
+        NetworkState.Files.NONE,
+        NetworkState.Received.NONE);
   }
 
   private static Hash hash(int number) {

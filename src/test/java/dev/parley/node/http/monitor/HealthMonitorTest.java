@@ -272,7 +272,8 @@ class HealthMonitorTest {
                 NetworkState.Sync.NONE,
                 new NetworkState.Discovery(
                     1, 1, "server", openToStrangers, List.of(), List.of(), List.of()),
-                NetworkState.Files.NONE),
+                NetworkState.Files.NONE,
+                NetworkState.Received.NONE),
             true,
             incidents));
   }

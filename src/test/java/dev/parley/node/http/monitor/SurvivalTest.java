@@ -145,7 +145,8 @@ class SurvivalTest {
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
             NetworkState.Discovery.NONE,
-            NetworkState.Files.NONE);
+            NetworkState.Files.NONE,
+            NetworkState.Received.NONE);
     return Survival.facts(NODE, new RecoveryState(saved, roster), network, now);
   }
 

@@ -197,7 +197,7 @@ class RangeSyncTest {
   private SyncReport syncFiles() {
     channel = new CountedChannel(TestSessions.server(bob, random));
     return new RangeSync(
-            ann, channel, Domain.FILES, random, WorkerPool.INLINE, SessionStats.Listener.NONE)
+            ann, channel, Domain.FILES, random, WorkerPool.INLINE, TestSessions.PUSHING)
         .run()
         .result();
   }

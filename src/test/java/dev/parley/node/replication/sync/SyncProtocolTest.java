@@ -187,7 +187,7 @@ class SyncProtocolTest {
         .compose(
             channel ->
                 annSync
-                    .sync(channel, Domain.MESSAGES, SessionStats.Listener.NONE)
+                    .sync(channel, Domain.MESSAGES, TestSessions.PUSHING)
                     .run()
                     .onComplete(done -> channel.end()));
   }

@@ -5,23 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Topic;
 import dev.parley.node.Author;
+import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.node.replication.gossip.RecordGossip;
+import dev.parley.node.replication.intake.RecordStore;
 import dev.parley.node.store.Records;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When nodes compare themselves, and that they hold the same afterwards. */
 class SyncTest {
@@ -67,7 +75,7 @@ class SyncTest {
   }
 
   @Test
-  void one_session_gives_both_sides_all_records() {
+  void both_sides_pull_their_missing_records_after_connecting() {
     for (int i = 0; i < 300; i++) {
       first.write(message("first " + i));
       second.write(message("second " + i));
@@ -75,6 +83,67 @@ class SyncTest {
     network.run(MINUTE).connectAll().run(GREETING);
     assertThat(first.export(Domain.MESSAGES)).hasSize(600);
     assertThat(second.export(Domain.MESSAGES)).isEqualTo(first.export(Domain.MESSAGES));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, 0", "300, 1", "300, 2", "1500, 1"})
+  void a_gap_is_transferred_once_whoever_has_dialled(int gap, int dialled) {
+    List<Message> messages =
+        IntStream.range(0, gap).mapToObj(i -> Author.stamped(message("text " + i))).toList();
+    first.hold(messages);
+    second.hold(messages);
+    network.run(MINUTE).connectAll();
+    // A slow store makes the sessions overlap.
+    Peer late = network.withSeam(this::slowStore).start();
+
+    for (int i = 1; i >= 0; i--) {
+      Host other = network.peer(i).host();
+      if (i < dialled) {
+        network.connect(late.host(), other);
+      } else {
+        network.connect(other, late.host());
+      }
+      network.run(300);
+    }
+    network.run(MINUTE);
+
+    assertThat(late.verifier().received()).isEqualTo(new NetworkState.Received(gap, 0));
+    assertThat(late.peers().sync().state().stored()).isEqualTo(gap);
+  }
+
+  private RecordStore slowStore(RecordStore store) {
+    return (RecordStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {RecordStore.class},
+            (proxy, method, arguments) -> {
+              if (!method.getName().equals("submit")) {
+                return method.invoke(store, arguments);
+              }
+              Promise<Void> written = Promise.promise();
+              first.host().loop().schedule(800, written::complete);
+              List<SignedRecord> records =
+                  ((List<?>) arguments[0]).stream().map(SignedRecord.class::cast).toList();
+              return written.future().compose(done -> store.submit(records));
+            });
+  }
+
+  @Test
+  void pushed_records_are_counted() {
+    Host stranger = network.stranger();
+    network.connect(stranger, first.host());
+    List<byte[]> records = List.of(RecordCodec.encode(Author.stamped(message("hello"))));
+
+    for (int i = 0; i < 2; i++) {
+      network
+          .cluster()
+          .await(
+              HostileAsker.push(
+                  stranger, stranger.connection(first.host().peerId()), Domain.MESSAGES, records));
+    }
+
+    assertThat(first.peers().sync().state().stored()).isEqualTo(1);
+    assertThat(first.verifier().received()).isEqualTo(new NetworkState.Received(1, 1));
   }
 
   @Test

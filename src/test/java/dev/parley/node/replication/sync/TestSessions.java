@@ -12,6 +12,15 @@ import java.util.function.BiFunction;
 /** Both sides of a session, without streams and without worker threads. */
 final class TestSessions {
 
+  /** Makes a session push too, as with a peer that never pulls. */
+  static final SessionStats.Listener PUSHING =
+      new SessionStats.Listener() {
+        @Override
+        public boolean needsPush(Domain domain) {
+          return true;
+        }
+      };
+
   private TestSessions() {}
 
   static SyncServer server(Replica replica, Random random) {
@@ -23,7 +32,7 @@ final class TestSessions {
   }
 
   static SyncServer.Shared shared(int maxRecordBytes) {
-    return SyncServer.Shared.of(WorkerPool.INLINE, () -> maxRecordBytes, (peer, forged) -> {});
+    return SyncServer.Shared.of(WorkerPool.INLINE, () -> maxRecordBytes, (peer, records) -> {});
   }
 
   static RangeSync asker(Replica replica, SyncChannel channel, Random random) {
@@ -31,8 +40,7 @@ final class TestSessions {
   }
 
   static RangeSync asker(Replica replica, SyncChannel channel, Random random, WorkerPool workers) {
-    return new RangeSync(
-        replica, channel, Domain.MESSAGES, random, workers, SessionStats.Listener.NONE);
+    return new RangeSync(replica, channel, Domain.MESSAGES, random, workers, PUSHING);
   }
 
   /** A channel whose answers are replaced by others of the same type. */
