@@ -38,7 +38,8 @@ class LayersTest {
   private static final String ROOT = "dev.parley.";
   private static final String BASE = ROOT + "base";
   private static final String NULLNESS = "org.jspecify.annotations";
-  private static final String REPLICATION = "protocol node.bus libp2p node.replication.intake";
+  private static final String REPLICATION =
+      "protocol node.bus libp2p node.replication node.replication.intake";
 
   /**
    * Each layer, with those that it may use beside the three of {@code base}. A layer is a package
@@ -57,6 +58,7 @@ class LayersTest {
           Map.entry("node.store", "protocol node.bus"),
           Map.entry("node.export", "protocol node.bus"),
           Map.entry("node.files", "protocol node.bus node.store"),
+          Map.entry("node.replication", "libp2p"),
           Map.entry("node.replication.intake", "protocol crypto node.bus"),
           Map.entry("node.replication.gossip", REPLICATION),
           Map.entry("node.replication.sync", REPLICATION),
@@ -84,7 +86,7 @@ class LayersTest {
                   + " cli.demos"));
 
   /** These packages only group layers, and have no classes. */
-  private static final Set<String> GROUPS = Set.of("node.replication", "neighbours");
+  private static final Set<String> GROUPS = Set.of("neighbours");
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains

@@ -11,6 +11,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Creates hosts. */
 public final class Libp2p {
@@ -31,6 +32,12 @@ public final class Libp2p {
    * there are announced to the first peer already.
    */
   public static Future<Host> host(Vertx vertx, HostOptions options, Consumer<Host> prepare) {
+    return hostAfter(vertx, options, immediate(prepare));
+  }
+
+  /** Starts a host that listens once the future of {@code prepare} has succeeded on its loop. */
+  public static Future<Host> hostAfter(
+      Vertx vertx, HostOptions options, Function<Host, Future<?>> prepare) {
     VertxLoop loop = VertxLoop.of(vertx);
     return vertx
         .executeBlocking(Libp2p::load, false)
@@ -44,7 +51,7 @@ public final class Libp2p {
   }
 
   private static Future<Host> onSockets(
-      VertxLoop loop, HostOptions options, Consumer<Host> prepare) {
+      VertxLoop loop, HostOptions options, Function<Host, Future<?>> prepare) {
     Transport transport = new SocketTransports(loop, options.limits());
     Security security = new Noise(options.key(), List.of(YamuxSession.PROTOCOL), loop);
     HostOptions listening = options.withListen(TcpTransport.withoutDoubles(options.listen()));
@@ -69,7 +76,14 @@ public final class Libp2p {
       Security security,
       HostOptions options,
       Consumer<Host> prepare) {
-    return start(loop, transport, security, options, prepare).map(host -> host);
+    return start(loop, transport, security, options, immediate(prepare)).map(host -> host);
+  }
+
+  private static Function<Host, Future<?>> immediate(Consumer<Host> prepare) {
+    return host -> {
+      prepare.accept(host);
+      return Future.succeededFuture();
+    };
   }
 
   private static Future<PeerHost> start(
@@ -77,7 +91,7 @@ public final class Libp2p {
       Transport transport,
       Security security,
       HostOptions options,
-      Consumer<Host> prepare) {
+      Function<Host, Future<?>> prepare) {
     if (loop.isHere()) {
       return PeerHost.start(loop, transport, security, options, prepare);
     }

@@ -17,6 +17,7 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.peers.Peers;
+import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.intake.PeerByteLimit;
 import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.node.replication.roster.PrivatePeers;
@@ -126,7 +127,8 @@ final class SimMachine implements MachineStore.Listener {
       }
       return;
     }
-    peers = Peers.prepare(starting, verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+    peers =
+        SimulatedPeers.prepare(starting, verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
     if (world.roster != null) {
       peers.sync().beforeEachSession(guard(starting, verifier)::compareRoster);
     }
@@ -208,7 +210,8 @@ final class SimMachine implements MachineStore.Listener {
   /** Says goodbye to everybody; a moment later the process is to be ended. */
   void leave() {
     transfer.close();
-    peers.close().eventually(host::close);
+    peers.sync().close();
+    peers.gossip().close().eventually(host::close);
     host = null;
   }
 

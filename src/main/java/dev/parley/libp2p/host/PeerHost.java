@@ -113,15 +113,11 @@ public final class PeerHost implements Host, Connections.Watcher {
       Transport transport,
       Security security,
       HostOptions options,
-      Consumer<Host> prepare) {
+      Function<Host, Future<?>> prepare) {
     PeerHost host = new PeerHost(loop, transport, security, options);
-    try {
-      prepare.accept(host);
-    } catch (RuntimeException e) {
-      return host.close().transform(ended -> Future.failedFuture(e));
-    }
-    return host.inbound
-        .listen(options.listen())
+    return Future.<Host>succeededFuture(host)
+        .compose(prepare::apply)
+        .compose(prepared -> host.inbound.listen(options.listen()))
         .compose(
             listening -> {
               host.findAddresses();

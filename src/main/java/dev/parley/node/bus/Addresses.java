@@ -95,6 +95,11 @@ public record Addresses(
     return prefix + "stamped";
   }
 
+  /** Takes the id of a connected peer, and answers the {@code PeerDifferences}. */
+  public String comparisons() {
+    return prefix + "comparisons";
+  }
+
   /** The peer id of the node. */
   public String peerId() {
     return prefix.substring(ROOT.length(), prefix.length() - 1);

@@ -34,7 +34,6 @@ import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.node.replication.roster.PrivatePeers;
 import dev.parley.node.replication.roster.RosterOptions;
 import dev.parley.node.replication.roster.RosterStore;
-import dev.parley.node.replication.sync.SiblingPositions;
 import dev.parley.node.replication.sync.SyncOptions;
 import dev.parley.node.replication.sync.SyncVerticle;
 import dev.parley.node.replication.transfer.BusFiles;
@@ -120,7 +119,7 @@ public final class P2pVerticle extends VerticleBase {
             Runtime.getRuntime().availableProcessors());
     return vertx
         .executeBlocking(this::readFiles)
-        .compose(read -> Libp2p.host(vertx, hostOptions(), this::prepare))
+        .compose(read -> Libp2p.hostAfter(vertx, hostOptions(), this::prepare))
         .compose(this::started)
         .onFailure(failure -> workers.close());
   }
@@ -137,22 +136,17 @@ public final class P2pVerticle extends VerticleBase {
         .withRules(PeerCommands.rules(options, operatorPeers));
   }
 
-  private void prepare(Host starting) {
+  private Future<?> prepare(Host starting) {
     acceptWebSockets(starting);
     starting.addListener(
         new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
     BusStore store = new BusStore(vertx, addresses, options.clock(), membership.isPrivate());
     RecordVerifier verifier =
         new RecordVerifier(store, new Signatures(Secp256k1.load()), workers, byteLimit(starting));
-    peers =
-        Peers.prepare(
-            starting,
-            verifier,
-            GossipOptions.ANONYMOUS.withScores(
-                options.network().scoring(GossipOptions.ANONYMOUS.scores())),
-            SyncOptions.DEFAULT.withTickMillis(options.network().syncInterval().toMillis()));
+
     BusFiles files = new BusFiles(vertx, addresses);
-    transfer = new FileTransfer(starting, files, byteLimit(starting), peers.sync()::isCatchingUp);
+    transfer =
+        new FileTransfer(starting, files, byteLimit(starting), () -> peers.sync().isCatchingUp());
     if (options.http().pool().isOn()) {
       transfer.askAllPeers();
     }
@@ -164,12 +158,35 @@ public final class P2pVerticle extends VerticleBase {
       privatePeers =
           new PrivatePeers(
               starting, rosterOptions(), RosterStore.onBus(vertx, addresses), verifier);
-      peers.sync().beforeEachSession(privatePeers::compareRoster);
     }
     Predicate<PeerId> isSibling = membership.isPrivate() ? privatePeers::isNode : listedSiblings();
     confirmer = new Confirmer(starting, isSibling);
     new ConfirmServer(starting, isSibling, verifier, store::commit).start();
-    peers.sync().confirm(new SiblingPositions(starting, isSibling, vertx.eventBus(), addresses));
+    return deployReplication(starting, verifier, isSibling);
+  }
+
+  private Future<?> deployReplication(
+      Host starting, RecordVerifier verifier, Predicate<PeerId> isSibling) {
+    NetworkOptions network = options.network();
+    SyncVerticle sync =
+        new SyncVerticle(
+            starting,
+            addresses,
+            verifier,
+            SyncOptions.DEFAULT.withTickMillis(network.syncInterval().toMillis()),
+            isSibling,
+            privatePeers == null ? peer -> Future.succeededFuture() : privatePeers::compareRoster);
+    GossipVerticle gossip =
+        new GossipVerticle(
+            starting,
+            addresses,
+            verifier,
+            GossipOptions.ANONYMOUS.withScores(network.scoring(GossipOptions.ANONYMOUS.scores())),
+            peer -> sync.sync().score(peer));
+    return vertx
+        .deployVerticle(sync)
+        .compose(deployed -> vertx.deployVerticle(gossip))
+        .map(deployed -> peers = new Peers(starting, gossip.gossip(), sync.sync(), verifier));
   }
 
   private Predicate<PeerId> listedSiblings() {
@@ -254,8 +271,6 @@ public final class P2pVerticle extends VerticleBase {
     ListenNotice.of(options.network(), membership.access(), webSocket).writeTo(LOG);
     return Future.all(
             followRoster(),
-            vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
-            vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())),
             vertx.deployVerticle(new TransferVerticle(transfer, host.loop(), addresses)))
         .compose(deployed -> answerQueries());
   }
@@ -265,8 +280,7 @@ public final class P2pVerticle extends VerticleBase {
     if (privatePeers != null) {
       discovery.watchRoster(privatePeers::missesNode);
     }
-    commands =
-        new PeerCommands(vertx, host, peers.sync(), discovery.bootstrap(), options, operatorPeers);
+    commands = new PeerCommands(vertx, host, discovery.bootstrap(), options, operatorPeers);
     return Future.all(
         vertx
             .eventBus()

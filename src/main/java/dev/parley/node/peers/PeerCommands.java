@@ -12,8 +12,6 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
-import dev.parley.node.bus.network.PeerDifferences;
-import dev.parley.node.replication.sync.Sync;
 import dev.parley.protocol.Access;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,12 +20,11 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the peer commands of operators: add, remove, block, compare. For the host's loop only. */
+/** Runs the peer commands of operators: add, remove, block. For the host's loop only. */
 final class PeerCommands {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerCommands.class);
@@ -36,24 +33,21 @@ final class PeerCommands {
 
   private final Vertx vertx;
   private final Host host;
-  private final Sync sync;
   private final BootstrapPeers bootstrap;
   private final ParleyOptions options;
   private final Path file;
   private OperatorPeers peers;
   private boolean saving;
-  private boolean comparing;
 
   PeerCommands(
       Vertx vertx,
       Host host,
-      Sync sync,
       BootstrapPeers bootstrap,
       ParleyOptions options,
       OperatorPeers peers) {
     this.vertx = vertx;
     this.host = host;
-    this.sync = sync;
+
     this.bootstrap = bootstrap;
     this.options = options;
     this.file = file(options);
@@ -108,10 +102,8 @@ final class PeerCommands {
       return remove(PeerId.parse(remove.peer()));
     } else if (command instanceof PeerCommand.Block block) {
       return block(PeerId.parse(block.peer()));
-    } else if (command instanceof PeerCommand.Unblock unblock) {
-      return unblock(PeerId.parse(unblock.peer()));
     }
-    return compare(PeerId.parse(((PeerCommand.Compare) command).peer()));
+    return unblock(PeerId.parse(((PeerCommand.Unblock) command).peer()));
   }
 
   private Future<String> add(Multiaddr address) {
@@ -216,21 +208,6 @@ final class PeerCommands {
             failure ->
                 refused(
                     Refused.UNAVAILABLE, "cannot write " + file + ": " + FailureText.of(failure)));
-  }
-
-  private Future<PeerDifferences> compare(PeerId peer) {
-    if (host.connection(peer) == null) {
-      return refused(Refused.UNKNOWN, "this peer is not connected");
-    }
-    return alone(() -> sync.differences(peer));
-  }
-
-  private <T> Future<T> alone(Supplier<Future<T>> comparison) {
-    if (comparing) {
-      return refused(Refused.BUSY, "another comparison is running: try again when it is done");
-    }
-    comparing = true;
-    return comparison.get().onComplete(done -> comparing = false);
   }
 
   private static <T> Future<T> refused(Refused why, String detail) {

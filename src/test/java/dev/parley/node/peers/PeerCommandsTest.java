@@ -12,6 +12,7 @@ import dev.parley.node.NetworkOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
@@ -110,7 +111,7 @@ class PeerCommandsTest {
     ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().get(0)));
     untilConnected(one, 1);
 
-    PeerDifferences found = ask(one, new PeerCommand.Compare(other.peerId().toString()));
+    PeerDifferences found = ask(one, other.peerId().toString());
 
     assertThat(found.complete()).isTrue();
     assertThat(found.domains()).hasSameSizeAs(Domain.values());
@@ -125,8 +126,8 @@ class PeerCommandsTest {
   @Test
   void impossible_commands_give_an_error() {
     Parley one = node("one");
-    assertRefused(one, new PeerCommand.Compare(STRANGER), Refused.UNKNOWN);
-    assertRefused(one, new PeerCommand.Compare("x"), Refused.INVALID);
+    assertRefused(one, STRANGER, Refused.UNKNOWN);
+    assertRefused(one, "x", Refused.INVALID);
     assertRefused(one, new PeerCommand.AddBootstrap("/ip4/1.2.3.4/tcp/1"), Refused.INVALID);
     assertRefused(one, new PeerCommand.Block(one.peerId().toString()), Refused.INVALID);
     assertRefused(one, new PeerCommand.AddBootstrap(one.peerAddresses().get(0)), Refused.INVALID);
@@ -165,19 +166,24 @@ class PeerCommandsTest {
     assertRefused(other, new PeerCommand.Unblock(STRANGER), Refused.IN_SETTINGS);
   }
 
-  private void assertRefused(Parley node, PeerCommand command, Refused why) {
+  private void assertRefused(Parley node, Object command, Refused why) {
     Future<Message<Object>> answer = send(node, command);
     await().until(answer::isComplete);
     assertThat(answer.cause()).isInstanceOf(ReplyException.class);
     assertThat(((ReplyException) answer.cause()).failureCode()).isEqualTo(why.ordinal());
   }
 
-  private Future<Message<Object>> send(Parley node, PeerCommand command) {
-    return vertx.eventBus().request(node.addresses().peers(), command);
+  /** Sends a command, or the id of a peer to compare with. */
+  private Future<Message<Object>> send(Parley node, Object command) {
+    Addresses addresses = node.addresses();
+    return vertx
+        .eventBus()
+        .request(
+            command instanceof PeerCommand ? addresses.peers() : addresses.comparisons(), command);
   }
 
   @SuppressWarnings("unchecked")
-  private <T> T ask(Parley node, PeerCommand command) {
+  private <T> T ask(Parley node, Object command) {
     return (T) await(send(node, command)).body();
   }
 

@@ -183,7 +183,7 @@ public final class PeerNetwork implements AutoCloseable {
       verifier =
           new RecordVerifier(
               seam.apply(this), new Signatures(Secp256k1.load()), this, limits.byteLimit(host));
-      peers = Peers.prepare(host, verifier, GOSSIP, syncing);
+      peers = SimulatedPeers.prepare(host, verifier, GOSSIP, syncing);
       peers.sync().start();
     }
 

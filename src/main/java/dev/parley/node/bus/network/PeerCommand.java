@@ -1,9 +1,8 @@
 package dev.parley.node.bus.network;
 
 /**
- * An operator's command to the peer-to-peer side. {@link Compare} is answered by {@link
- * PeerDifferences}, the others by the id of the peer. A refusal fails with the ordinal of its
- * {@link Refused} and a sentence for the operator.
+ * An operator's command to the peer-to-peer side, answered by the id of the peer. A refusal fails
+ * with the ordinal of its {@link Refused} and a sentence for the operator.
  */
 public sealed interface PeerCommand {
 
@@ -18,9 +17,6 @@ public sealed interface PeerCommand {
 
   /** Removes a block that an operator has set. */
   record Unblock(String peer) implements PeerCommand {}
-
-  /** Compares all records with a connected peer. */
-  record Compare(String peer) implements PeerCommand {}
 
   /** Why a command was refused. */
   enum Refused {

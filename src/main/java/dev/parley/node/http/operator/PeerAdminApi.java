@@ -26,12 +26,12 @@ public final class PeerAdminApi {
   private static final DeliveryOptions PATIENT = new DeliveryOptions().setSendTimeout(25_000);
 
   private final Vertx vertx;
-  private final String address;
+  private final Addresses addresses;
   private final OperatorAccess access;
 
   public PeerAdminApi(Vertx vertx, Addresses addresses, OperatorAccess access) {
     this.vertx = vertx;
-    this.address = addresses.peers();
+    this.addresses = addresses;
     this.access = access;
   }
 
@@ -52,6 +52,7 @@ public final class PeerAdminApi {
         String peer = field == null ? call.parameter() : SmallBody.text(call, field);
         this.<String>ask(
             call,
+            addresses.peers(),
             command.apply(peer),
             id -> call.answer(200, new JsonWriter(96).object().field("peer_id", id).end()));
       }
@@ -63,15 +64,16 @@ public final class PeerAdminApi {
       String peer = SmallBody.text(call, "peer_id");
       this.<PeerDifferences>ask(
           call,
-          new PeerCommand.Compare(peer),
+          addresses.comparisons(),
+          peer,
           found -> call.answer(200, DifferencesJson.of(peer, found)));
     }
   }
 
-  private <T> void ask(HttpCall call, PeerCommand command, Consumer<T> next) {
+  private <T> void ask(HttpCall call, String address, Object body, Consumer<T> next) {
     vertx
         .eventBus()
-        .<T>request(address, command, PATIENT)
+        .<T>request(address, body, PATIENT)
         .map(Message::body)
         .onComplete(
             answer -> call.run(() -> next.accept(answer)),

@@ -1,69 +1,82 @@
 package dev.parley.node.replication.gossip;
 
-import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.bus.events.SignalClient;
 import dev.parley.node.bus.network.MeshQuery;
+import dev.parley.node.replication.HostVerticle;
+import dev.parley.node.replication.intake.RecordVerifier;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
-import io.vertx.core.eventbus.MessageConsumer;
+import java.util.function.ToDoubleFunction;
 
 /**
- * Connects gossip with the event bus: publishes to the mesh what the writer has stamped, and asks
- * the mesh for records that a reader misses. It also passes typing signals both ways. Its handlers
- * run on the loop of the libp2p host.
+ * Replicates new records within moments, over GossipSub. Delivery is best effort: anti-entropy sync
+ * repairs what gossip loses.
+ *
+ * <p>Outbound, the writer publishes the records of this node's clients on the event bus, and this
+ * verticle broadcasts them. Inbound, {@link RecordValidator} decides which messages are forwarded,
+ * and {@link RecordVerifier} sends their records over the event bus to the writer.
+ *
+ * <p>Deploy it before the host listens, so that the first peer already learns of its protocols.
  */
-public final class GossipVerticle extends VerticleBase {
+public final class GossipVerticle extends HostVerticle {
 
-  private final RecordGossip gossip;
-  private final Loop loop;
+  private final Host host;
   private final Addresses addresses;
-  private MessageConsumer<Committed> committed;
-  private MessageConsumer<MeshQuery> queries;
-  private MessageConsumer<EventQuery.Relay> signals;
+  private final RecordVerifier verifier;
+  private final GossipOptions options;
+  private final ToDoubleFunction<PeerId> syncScore;
+  private RecordGossip gossip;
 
-  public GossipVerticle(RecordGossip gossip, Loop loop, Addresses addresses) {
-    this.gossip = gossip;
-    this.loop = loop;
+  public GossipVerticle(
+      Host host,
+      Addresses addresses,
+      RecordVerifier verifier,
+      GossipOptions options,
+      ToDoubleFunction<PeerId> syncScore) {
+    super(host.loop());
+    this.host = host;
     this.addresses = addresses;
+    this.verifier = verifier;
+    this.options = options;
+    this.syncScore = syncScore;
   }
 
   @Override
-  public Future<?> start() {
-    Promise<Object> started = Promise.promise();
-    loop.execute(() -> consume().onComplete(started::complete, started::fail));
-    return started.future();
-  }
-
-  private Future<?> consume() {
-    committed = vertx.eventBus().consumer(addresses.stamped());
-    committed.handler(message -> gossip.committed(message.body().records()));
-    queries = vertx.eventBus().consumer(addresses.mesh());
-    queries.handler(this::answer);
-    signals = vertx.eventBus().consumer(addresses.signals());
-    signals.handler(message -> gossip.signals().publish(message.body().signal()));
+  protected Future<?> startOnLoop() {
+    gossip = new RecordGossip(host, verifier, options, syncScore);
     gossip.signals().handler(new SignalClient(vertx, addresses)::toStreams);
-    return Future.all(committed.completion(), queries.completion(), signals.completion());
+    return Future.all(
+        consume(addresses.stamped(), this::broadcastRecords),
+        consume(addresses.signals(), this::broadcastTypingSignal),
+        consume(addresses.mesh(), this::queryMesh));
   }
 
-  private void answer(Message<MeshQuery> message) {
-    MeshQuery query = message.body();
-    gossip.ask(query.domain(), query.keys()).onSuccess(message::reply);
+  private void broadcastRecords(Message<Committed> commit) {
+    gossip.committed(commit.body().records());
   }
 
-  /** Leaves the topics; records of other nodes arrive by sync from now on. */
+  private void broadcastTypingSignal(Message<EventQuery.Relay> relay) {
+    gossip.signals().publish(relay.body().signal());
+  }
+
+  /** Asks the peers for records that a client needs before sync has brought them. */
+  private void queryMesh(Message<MeshQuery> query) {
+    gossip.ask(query.body().domain(), query.body().keys()).onSuccess(query::reply);
+  }
+
+  /** Returns the running protocol, for use on the host's loop. */
+  public RecordGossip gossip() {
+    return gossip;
+  }
+
   @Override
-  public Future<?> stop() {
-    Promise<Void> stopped = Promise.promise();
-    loop.execute(
-        () ->
-            Future.join(committed.unregister(), queries.unregister(), signals.unregister())
-                .eventually(gossip::close)
-                .onComplete(done -> stopped.complete()));
-    return stopped.future();
+  protected Future<?> stopOnLoop() {
+    return gossip.close();
   }
 }

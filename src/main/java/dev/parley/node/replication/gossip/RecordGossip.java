@@ -7,6 +7,8 @@ import dev.parley.libp2p.PubSub;
 import dev.parley.libp2p.PubSubMessage;
 import dev.parley.libp2p.Topic;
 import dev.parley.libp2p.TopicOptions;
+import dev.parley.libp2p.pubsub.GossipOptions;
+import dev.parley.libp2p.pubsub.GossipSub;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.replication.intake.RecordVerifier;
@@ -18,6 +20,7 @@ import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -49,10 +52,23 @@ public final class RecordGossip {
   private final GossipCounters counters;
   private final SignalGossip signals;
 
-  /** Joins the topics. */
-  public RecordGossip(Host host, PubSub pubsub, RecordVerifier verifier) {
+  /**
+   * Starts GossipSub and joins the topics. Must be called before the host listens.
+   *
+   * @param syncScore a peer's penalty for forged records in sync, which adds to its gossip score
+   */
+  public RecordGossip(
+      Host host,
+      RecordVerifier verifier,
+      GossipOptions options,
+      ToDoubleFunction<PeerId> syncScore) {
     Loop loop = host.loop();
-    this.pubsub = pubsub;
+    pubsub =
+        GossipSub.start(
+            host,
+            options
+                .withMessageId(RecordGossip::messageId)
+                .withScores(options.scores().withApplication(syncScore)));
     for (Domain domain : Domain.values()) {
       topics.computeIfAbsent(DomainGossip.of(domain).topic(), name -> pubsub.join(name, TOPIC));
     }
@@ -93,6 +109,10 @@ public final class RecordGossip {
 
   SignalGossip signals() {
     return signals;
+  }
+
+  public PubSub pubsub() {
+    return pubsub;
   }
 
   /** The names of the topics of records in whose mesh a peer is. */

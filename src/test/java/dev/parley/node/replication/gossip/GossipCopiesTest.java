@@ -174,7 +174,7 @@ class GossipCopiesTest {
   private static long copies(PeerNetwork network, int nodes) {
     long copies = 0;
     for (int i = 0; i < nodes; i++) {
-      PubSubStats stats = network.peer(i).peers().gossipStats();
+      PubSubStats stats = network.peer(i).peers().gossip().pubsub().stats();
       copies += stats.delivered() + stats.duplicates();
     }
     return copies;

@@ -12,7 +12,7 @@ import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.peers.Peers;
+import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.intake.PeerBytes;
 import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.node.replication.intake.WorkerPool;
@@ -296,7 +296,7 @@ class PrivatePeersTest {
     first.byRoot(OpType.ADD, open.address(), Role.NODE);
     RecordVerifier verifier =
         new RecordVerifier(open, new Signatures(Secp256k1.load()), WorkerPool.INLINE);
-    Peers.prepare(open.host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT)
+    SimulatedPeers.prepare(open.host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT)
         .sync()
         .start();
 

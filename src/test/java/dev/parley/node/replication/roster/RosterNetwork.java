@@ -20,6 +20,7 @@ import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.peers.Peers;
+import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.intake.RecordStore;
 import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.node.replication.intake.WorkerPool;
@@ -200,7 +201,8 @@ final class RosterNetwork implements AutoCloseable {
         cluster.restart(machine);
       }
       verifier = new RecordVerifier(this, new Signatures(Secp256k1.load()), WorkerPool.INLINE);
-      peers = Peers.prepare(host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+      peers =
+          SimulatedPeers.prepare(host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
       RosterOptions options =
           new RosterOptions(
               network,

@@ -10,7 +10,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.peers.Peers;
+import dev.parley.node.peers.SimulatedPeers;
 import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.node.replication.intake.WorkerPool;
 import dev.parley.node.replication.roster.RosterNetwork.Node;
@@ -80,7 +80,8 @@ class StrangerAttackTest {
     Node open = network.node();
     RecordVerifier verifier =
         new RecordVerifier(open, new Signatures(Secp256k1.load()), WorkerPool.INLINE);
-    open.peers = Peers.prepare(open.host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+    open.peers =
+        SimulatedPeers.prepare(open.host(), verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
     open.peers.sync().start();
 
     for (int round = 0; round < 10; round++) {
