@@ -16,10 +16,6 @@
 
   <dependencies>
     <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.1</version></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>5.2.3</version></dependency>
-    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.17.2</version></dependency>
-    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
 
     <dependency><groupId>org.example</groupId><artifactId>bot</artifactId><version>1.0</version></dependency>
   </dependencies>

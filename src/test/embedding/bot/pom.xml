@@ -9,8 +9,10 @@
   <artifactId>bot</artifactId>
 
   <dependencies>
-    <dependency><groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.1</version></dependency>
-    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version></dependency>
+    <dependency>
+      <groupId>dev.parley</groupId><artifactId>parley</artifactId><version>1.0.0-rc.1</version>
+      <exclusions><exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><version>5.2.3</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
   </dependencies>

@@ -2,19 +2,47 @@ package dev.parley.node;
 
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** The node cannot start. The message is for the operator. */
+/** The node cannot start. The message is for the operator, and {@link #reason} for programs. */
 @Stable
 @NullMarked
 public final class CannotStart extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  public CannotStart(String message) {
-    super(message);
+  /** Why a node cannot start. */
+  public enum Reason {
+    /** A port is in use, or the process may not listen on it. */
+    PORT_UNAVAILABLE,
+    /** Another node with the same key runs in this Vert.x or cluster. */
+    ALREADY_RUNNING,
+    /** The data directory or its database is locked, damaged or not writable. */
+    STORAGE,
+    /** The node's key cannot be read or created. */
+    NODE_KEY,
+    /** The configured TLS certificate or its key cannot be used. */
+    CERTIFICATE,
+    /** The access mode conflicts with other settings, or with the stored data. */
+    ACCESS,
+    /** The network of the join link is unreachable, or refuses the link. */
+    JOIN_FAILED,
+    /** None of the other reasons; see the cause. */
+    OTHER
   }
 
-  public CannotStart(String message, Throwable cause) {
+  private final Reason reason;
+
+  public CannotStart(Reason reason, String message) {
+    this(reason, message, null);
+  }
+
+  public CannotStart(Reason reason, String message, @Nullable Throwable cause) {
     super(message, cause);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
   }
 }

@@ -214,7 +214,10 @@ final class HttpPart implements NodePart {
       where += " and " + HostPort.inUrl(serving.operations().host());
       where += ":" + serving.operations().port();
     }
-    return new CannotStart("cannot listen on " + where + ": " + FailureText.of(failure), failure);
+    return new CannotStart(
+        CannotStart.Reason.PORT_UNAVAILABLE,
+        "cannot listen on " + where + ": " + FailureText.of(failure),
+        failure);
   }
 
   /** Without a port of its own, the node answers where the application has mounted it. */

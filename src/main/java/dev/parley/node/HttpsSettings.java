@@ -134,6 +134,7 @@ final class HttpsSettings {
               .formatted(https.port());
     }
     return new CannotStart(
+        CannotStart.Reason.PORT_UNAVAILABLE,
         "cannot listen for HTTPS on %s:%d: %s"
             .formatted(HostPort.inUrl(https.host()), https.port(), reason),
         failure);

@@ -27,6 +27,7 @@ public final class NodeFiles {
   public static void requireDirectory(Path data) {
     if (Restore.isUnfinished(data)) {
       throw new CannotStart(
+          CannotStart.Reason.STORAGE,
           ("a restore into %s is not finished. If it was interrupted, empty the directory and run"
                   + " `parley restore` again")
               .formatted(data));
@@ -41,7 +42,10 @@ public final class NodeFiles {
       }
       Files.createDirectories(data, ownerOnly(data));
     } catch (IOException e) {
-      throw new CannotStart("cannot use the data directory " + data + ": " + FailureText.of(e), e);
+      throw new CannotStart(
+          CannotStart.Reason.STORAGE,
+          "cannot use the data directory " + data + ": " + FailureText.of(e),
+          e);
     }
   }
 
@@ -89,11 +93,13 @@ public final class NodeFiles {
       return key;
     } catch (Malformed e) {
       throw new CannotStart(
+          CannotStart.Reason.NODE_KEY,
           "cannot use the node's key: %s; restore it from a backup, or delete it to get a new one"
               .formatted(e.getMessage()),
           e);
     } catch (AccessDeniedException e) {
       throw new CannotStart(
+          CannotStart.Reason.NODE_KEY,
           "cannot use the node's key %s: %s; give it to the node's user with chown"
               .formatted(file, FailureText.of(e)),
           e);
@@ -103,7 +109,9 @@ public final class NodeFiles {
               ? ""
               : "; without the role store a node needs a copy of the key of the one that has it";
       throw new CannotStart(
-          "cannot use the node's key " + file + ": " + FailureText.of(e) + hint, e);
+          CannotStart.Reason.NODE_KEY,
+          "cannot use the node's key " + file + ": " + FailureText.of(e) + hint,
+          e);
     }
   }
 

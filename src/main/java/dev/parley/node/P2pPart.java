@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.http.pool.Pool;
 import dev.parley.node.http.server.PeerAcceptor;
@@ -51,11 +52,14 @@ final class P2pPart implements NodePart {
 
   private static CannotStart explain(Throwable failure) {
     String text = FailureText.of(failure);
-    return new CannotStart(
-        text.startsWith("cannot listen on")
-            ? text.replaceFirst("listen on", "listen for peers on") + "; see the setting p2p.listen"
-            : "cannot start the role p2p: " + text,
-        failure);
+    if (failure instanceof Libp2pException error
+        && error.reason() == Libp2pException.Reason.UNREACHABLE) {
+      return new CannotStart(
+          CannotStart.Reason.PORT_UNAVAILABLE,
+          text.replaceFirst("listen on", "listen for peers on") + "; see the setting p2p.listen",
+          failure);
+    }
+    return new CannotStart(CannotStart.Reason.OTHER, "cannot start the role p2p: " + text, failure);
   }
 
   /** Tells peers where people reach the node; null if this process cannot tell. */

@@ -56,10 +56,7 @@ public final class Parley {
    * its Vert.x.
    */
   public static Future<Parley> create(Vertx vertx, ParleyOptions options) {
-    return NodeLibraries.check(options).compose(present -> deploy(vertx, options));
-  }
 
-  private static Future<Parley> deploy(Vertx vertx, ParleyOptions options) {
     BusCodec.registerAll(vertx.eventBus());
     NodeParts parts = NodeParts.of(vertx, options);
     Closers closers = new Closers();
@@ -72,7 +69,8 @@ public final class Parley {
   /** An application cannot catch the store's own exception, which is internal. */
   private static Throwable stable(Throwable failure) {
     return failure instanceof StoreException
-        ? new CannotStart(Objects.requireNonNull(failure.getMessage()), failure)
+        ? new CannotStart(
+            CannotStart.Reason.STORAGE, Objects.requireNonNull(failure.getMessage()), failure)
         : failure;
   }
 

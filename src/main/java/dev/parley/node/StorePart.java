@@ -109,6 +109,7 @@ final class StorePart implements NodePart {
                     ? Future.succeededFuture()
                     : Future.failedFuture(
                         new CannotStart(
+                            CannotStart.Reason.ALREADY_RUNNING,
                             "another node with the key "
                                 + options.keyFile()
                                 + " keeps records in this process or cluster")));

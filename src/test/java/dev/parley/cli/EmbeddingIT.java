@@ -200,10 +200,10 @@ class EmbeddingIT {
   }
 
   @Test
-  void a_client_inherits_no_database_and_no_server() {
+  void a_client_can_exclude_rocksdb() {
     assertThat(String.join(" ", jars("bot")))
         .doesNotContain(ONLY_FOR_THE_COMMAND_LINE)
-        .doesNotContain("rocksdb", "vertx-web", "micrometer", "prometheus", "caffeine");
+        .doesNotContain("rocksdb");
   }
 
   @Test

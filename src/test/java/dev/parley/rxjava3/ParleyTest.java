@@ -2,6 +2,7 @@ package dev.parley.rxjava3;
 
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
@@ -13,6 +14,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.BlockedLoops;
+import dev.parley.node.CannotStart;
 import dev.parley.node.NetworkOptions;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Committed;
@@ -150,12 +152,10 @@ class ParleyTest {
   void a_node_that_cannot_start_is_an_error_and_may_be_retried() {
     Parley first = Parley.create(vertx, options).blockingGet();
 
-    String words =
-        Parley.create(vertx, options)
-            .map(node -> "started")
-            .onErrorReturn(Throwable::getMessage)
-            .blockingGet();
-    assertThat(words).contains("another node with the key");
+    assertThatThrownBy(() -> Parley.create(vertx, options).blockingGet())
+        .isInstanceOfSatisfying(
+            CannotStart.class,
+            error -> assertThat(error.reason()).isEqualTo(CannotStart.Reason.ALREADY_RUNNING));
 
     first.close().blockingAwait();
     Parley.create(vertx, options).blockingGet().close().blockingAwait();

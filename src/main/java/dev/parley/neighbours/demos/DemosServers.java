@@ -118,7 +118,10 @@ final class DemosServers implements Extension.Servers {
   private static <T> Future<T> explained(String role, Throwable failure) {
     return failure instanceof IOException
         ? Future.failedFuture(
-            new CannotStart("cannot listen for " + role + ": " + failure.getMessage(), failure))
+            new CannotStart(
+                CannotStart.Reason.PORT_UNAVAILABLE,
+                "cannot listen for " + role + ": " + failure.getMessage(),
+                failure))
         : Future.failedFuture(failure);
   }
 

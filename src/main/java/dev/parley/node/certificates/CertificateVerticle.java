@@ -116,7 +116,7 @@ public final class CertificateVerticle extends VerticleBase {
       confirmUrl();
       return created;
     } catch (CertificateFailure e) {
-      throw new CannotStart(e.getMessage(), e);
+      throw new CannotStart(CannotStart.Reason.CERTIFICATE, e.getMessage(), e);
     }
   }
 

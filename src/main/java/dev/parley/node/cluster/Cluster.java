@@ -70,6 +70,7 @@ public final class Cluster {
       new ServerSocket(port, 1, InetAddress.getByName(host)).close();
     } catch (IOException e) {
       throw new CannotStart(
+          CannotStart.Reason.PORT_UNAVAILABLE,
           "cannot listen on %s:%d (cluster.host and %s): %s"
               .formatted(host, port, setting, FailureText.of(e)),
           e);

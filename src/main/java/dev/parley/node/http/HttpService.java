@@ -16,9 +16,9 @@ import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxException;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.ext.web.Router;
+import java.net.BindException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -149,8 +149,12 @@ public final class HttpService {
     if (!options.hasPort()) {
       return Future.succeededFuture();
     }
-    listenOn = options.listens() ? reserve(options.port()) : null;
-    secureOn = options.https().isOn() ? reserve(options.https().port()) : null;
+    try {
+      listenOn = options.listens() ? reserve(options.port()) : null;
+      secureOn = options.https().isOn() ? reserve(options.https().port()) : null;
+    } catch (BindException e) {
+      return Future.failedFuture(e);
+    }
     DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
     return vertx.deployVerticle(this::verticle, instances).onSuccess(deployments::add).mapEmpty();
   }
@@ -179,12 +183,11 @@ public final class HttpService {
    * two nodes would get each other's. A negative number means a free port that all servers with
    * this number share, so each node needs a number of its own.
    */
-  private int reserve(int port) {
+  private int reserve(int port) throws BindException {
     int number = port == 0 ? -1 : port;
     while (ports().putIfAbsent(number, nodeId) != null) {
       if (port != 0) {
-        throw new VertxException(
-            "port " + port + " is taken by another node of this process", true);
+        throw new BindException("port " + port + " is taken by another node of this process");
       }
       number--;
     }

@@ -22,6 +22,7 @@ public record Exposure(String reason, Multiaddr bootstrap) {
     Access wanted = options.access();
     if (options.join() != null && wanted != null && wanted != Access.PRIVATE) {
       throw new CannotStart(
+          CannotStart.Reason.ACCESS,
           "a node that joins by a link is private, so it cannot be %s: leave out one of the two"
               .formatted(wanted));
     }
@@ -33,6 +34,7 @@ public record Exposure(String reason, Multiaddr bootstrap) {
     }
     if (bootstrap != null) {
       throw new CannotStart(
+          CannotStart.Reason.ACCESS,
           ("the bootstrap address %s is on another machine. To join a private network, start with"
                   + " --join LINK instead; to join an open one, add --open")
               .formatted(
@@ -40,6 +42,7 @@ public record Exposure(String reason, Multiaddr bootstrap) {
     }
     if (wanted == Access.LOCAL && reason != null) {
       throw new CannotStart(
+          CannotStart.Reason.ACCESS,
           "access is local, but %s. Start with --private or --open".formatted(reason));
     }
     return wanted == Access.PRIVATE || reason != null ? Access.PRIVATE : Access.LOCAL;
@@ -50,6 +53,7 @@ public record Exposure(String reason, Multiaddr bootstrap) {
     String found = "the process with the role store runs a node that is " + node;
     if (node == Access.LOCAL && (reason != null || bootstrap != null)) {
       throw new CannotStart(
+          CannotStart.Reason.ACCESS,
           "%s, but %s. Start that process with --private or --open"
               .formatted(found, reason != null ? reason : "this one dials " + bootstrap));
     }
@@ -57,6 +61,7 @@ public record Exposure(String reason, Multiaddr bootstrap) {
     if (wantsPrivate && node != Access.PRIVATE
         || options.access() == Access.LOCAL && node == Access.OPEN) {
       throw new CannotStart(
+          CannotStart.Reason.ACCESS,
           found + ". It decides for the whole cluster: give --private or --join to that process");
     }
   }

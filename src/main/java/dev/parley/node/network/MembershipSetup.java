@@ -66,6 +66,7 @@ public final class MembershipSetup {
     if (options.join() != null) {
       if (hasRecords) {
         throw new CannotStart(
+            CannotStart.Reason.ACCESS,
             ("users have written in %s, and joining would give their records to the network: use a"
                     + " new data directory")
                 .formatted(node.data()));
@@ -122,7 +123,9 @@ public final class MembershipSetup {
 
   private CannotStart cannotSaveRootKey(IOException e) {
     return new CannotStart(
-        "cannot write " + RootKeyFile.in(node.data()) + ": " + FailureText.of(e), e);
+        CannotStart.Reason.STORAGE,
+        "cannot write " + RootKeyFile.in(node.data()) + ": " + FailureText.of(e),
+        e);
   }
 
   /** Also fails if a running node has the database, whose directory must not be changed then. */
@@ -141,6 +144,7 @@ public final class MembershipSetup {
     Path root = RootKeyFile.in(node.data());
     if (network == null && (Files.exists(mark()) || Files.exists(root))) {
       throw new CannotStart(
+          CannotStart.Reason.STORAGE,
           ("%s belongs to a private network, but %s %s. Restore that file from a backup, or use a"
                   + " new data directory")
               .formatted(
@@ -151,11 +155,13 @@ public final class MembershipSetup {
     try {
       if (Files.exists(mark()) && !readMark().equals(network.toHex())) {
         throw new CannotStart(
+            CannotStart.Reason.STORAGE,
             "%s and %s name different networks: restore both from the same backup"
                 .formatted(file, mark()));
       }
     } catch (IOException e) {
-      throw new CannotStart("cannot read " + mark() + ": " + FailureText.of(e), e);
+      throw new CannotStart(
+          CannotStart.Reason.STORAGE, "cannot read " + mark() + ": " + FailureText.of(e), e);
     }
   }
 

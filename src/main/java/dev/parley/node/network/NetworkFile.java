@@ -79,10 +79,13 @@ public record NetworkFile(
     } catch (NoSuchFileException e) {
       return of(NodeMembership.LOCAL, Stage.DONE);
     } catch (IOException e) {
-      throw new CannotStart("cannot read " + file + ": " + FailureText.of(e), e);
+      throw new CannotStart(
+          CannotStart.Reason.STORAGE, "cannot read " + file + ": " + FailureText.of(e), e);
     } catch (RuntimeException e) {
       throw new CannotStart(
-          file + " is damaged. It says who may use this node: restore it from a backup", e);
+          CannotStart.Reason.STORAGE,
+          file + " is damaged. It says who may use this node: restore it from a backup",
+          e);
     }
   }
 
@@ -108,7 +111,8 @@ public record NetworkFile(
             file, (toJson().encodePrettily() + "\n").getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      throw new CannotStart("cannot write " + file + ": " + FailureText.of(e), e);
+      throw new CannotStart(
+          CannotStart.Reason.STORAGE, "cannot write " + file + ": " + FailureText.of(e), e);
     }
   }
 

@@ -177,6 +177,9 @@ final class NodeJoin {
   }
 
   private CannotStart cannotJoin(String why, Throwable cause) {
-    return new CannotStart("cannot join the network at " + link.node() + ": " + why, cause);
+    return new CannotStart(
+        CannotStart.Reason.JOIN_FAILED,
+        "cannot join the network at " + link.node() + ": " + why,
+        cause);
   }
 }
