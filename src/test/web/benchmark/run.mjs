@@ -72,7 +72,7 @@ async function setUp(program, people, countsTrips) {
   await run('key', 'new', '--light');
   await run('chat', 'join', firstLink, '--name', 'Olga');
   const group = await run('chat', 'group', 'create', 'Regatta', '--history');
-  const joinLink = await run('chat', 'group', 'link', group, '--uses', String(2 * people));
+  const joinLink = await run('chat', 'group', 'invite', group, '--uses', String(2 * people));
   // The admin and the newcomer are two of the people.
   const club = await Club.fill(joinLink, group, people - 2);
   const [phone, newcomer] = await Promise.all(

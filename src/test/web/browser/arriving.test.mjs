@@ -20,7 +20,7 @@ before(async () => {
   const ada = await terminalUser(node);
   await ada.chat('join', node.firstLink, '--name', 'Ada');
   const [group] = /[0-9a-f]{64}/.exec(await ada.chat('group', 'create', 'Juniors'));
-  link = home + /#join=[\w-]+/.exec(await ada.chat('group', 'link', group))[0];
+  link = home + /#join=[\w-]+/.exec(await ada.chat('group', 'invite', group))[0];
   browser = await launch({ full: true });
 });
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));

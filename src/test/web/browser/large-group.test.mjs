@@ -79,7 +79,7 @@ test(`${MEMBERS} people join by a link`, async () => {
   await ada.chat('join', server.firstLink);
   group = await ada.chat('group', 'create', 'Regatta', '--history');
   await ada.chat('send', group, 'Welcome');
-  const link = await ada.chat('group', 'link', group, '--uses', String(2 * MEMBERS));
+  const link = await ada.chat('group', 'invite', group, '--uses', String(2 * MEMBERS));
   await joinAll(link, MEMBERS - 2);
   ben = await openPage(browser, link, { trace: false });
   ben.setDefaultTimeout(sizeOf(1, 5) * 60_000);

@@ -109,15 +109,15 @@ class PrivateNetworkCommandsIT {
           .contains("copy all of it");
 
       String group = ok(chat("Ada", "group", "create", "Rowing"));
-      String link = ok(chat("Ada", "group", "link", group, "--uses", "5"));
+      String link = ok(chat("Ada", "group", "invite", group, "--uses", "5"));
       assertThat(ok(join("Mara", link))).contains("the group \"Rowing\"", "from Ada (" + ada);
       ok(chat("Mara", "send", group, "hello"));
       assertThat(ok(chat("Ada", "read", group))).endsWith("Mara> hello");
       purgeAndLimitFiles(mara, group);
       assertThat(ok(chat("Ada", "group", "members", group))).contains("by a link of " + ada);
-      assertThat(ok(chat("Ada", "group", "link", group, "--list")))
+      assertThat(ok(chat("Ada", "group", "invite", group, "--list")))
           .contains("used 1 of 5", link, "joined: " + mara);
-      ok(chat("Ada", "group", "link", group, "--revoke", link));
+      ok(chat("Ada", "group", "invite", group, "--revoke", link));
       assertThat(failure(join("Eve", link))).contains("turned off. Ask Ada");
 
       Supplier<Result> invite =

@@ -225,7 +225,7 @@ class ShellGuidesIT {
         found(shell.run("parley chat group create Alerts --json"), "\"chat_id\":\"(\\w+)"));
     shell.replace(
         "https://club.example/#join=…",
-        found(shell.run("parley chat group link $GROUP; echo ."), LINK));
+        found(shell.run("parley chat group invite $GROUP; echo ."), LINK));
 
     JarTalker bot = shell.start(shell.block("--name Bot").strip() + " --listen 127.0.0.1:0");
     String hook = printed(bot, "hook=(\\S+) chat_id=\\S+ title=\"Alerts\"");

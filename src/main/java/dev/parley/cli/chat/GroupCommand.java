@@ -45,8 +45,8 @@ final class GroupCommand extends Command {
     subcommand("create", Create::new);
     subcommand("description", Description::new);
     subcommand("history", History::new);
+    subcommand("invite", () -> new GroupInviteCommand(chat));
     subcommand("leave", Leave::new);
-    subcommand("link", () -> new LinkCommand(chat));
     subcommand("members", Members::new);
     subcommand("picture", () -> PictureCommand.ofGroup(chat));
     subcommand("remove", Remove::new);

@@ -260,7 +260,7 @@ class ChatCommandTest {
 
   private String linkToNewGroup() {
     String group = as("alice", "group", "create", "Alerts").out().strip();
-    return as("alice", "group", "link", group).lines().get(0);
+    return as("alice", "group", "invite", group).lines().get(0);
   }
 
   @Test

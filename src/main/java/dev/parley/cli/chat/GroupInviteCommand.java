@@ -8,8 +8,8 @@ import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.protocol.Address;
 
-/** {@code parley chat group link}: makes, lists and revokes the links of a group. */
-final class LinkCommand extends Command implements Runnable {
+/** {@code parley chat group invite}: makes, lists and revokes the links of a group. */
+final class GroupInviteCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<String> group = parameter("GROUP", String.class);
@@ -27,7 +27,7 @@ final class LinkCommand extends Command implements Runnable {
       flag("--throw-out", "With --revoke, for admins: also remove everybody who came by it.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
-  LinkCommand(ChatCommand chat) {
+  GroupInviteCommand(ChatCommand chat) {
     super(
         "Make a link that lets people into the group.",
         "If you are an admin of the private network, it lets them into that too.");
