@@ -181,7 +181,10 @@ public final class Wallet {
 
   /** A field of hex digits; a negative {@code length} allows any that is reasonable. */
   private static String hex(JsonNode node, String field, int length) {
-    String text = node.path(field).asText();
+    String text = node.path(field).textValue();
+    if (text == null) {
+      throw new InvalidKey("the wallet's " + field + " must be a string");
+    }
     int digits = text.length();
     if (length < 0 ? digits > 2 * MAX_SALT_LENGTH : digits != 2 * length) {
       throw new InvalidKey("the wallet's " + field + " has the wrong length");

@@ -153,6 +153,16 @@ class WalletTest {
         .hasMessageContaining(complaint);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1234", "null", "true", "[]", "{}"})
+  void a_hex_field_must_be_a_json_string(String salt) {
+    String wallet = PBKDF2.replaceFirst("\"ae3c\\w+\"", salt);
+
+    assertThatThrownBy(() -> open(wallet, "testpassword"))
+        .isInstanceOf(InvalidKey.class)
+        .hasMessage("the wallet's salt must be a string");
+  }
+
   @Test
   void a_huge_file_is_not_read() throws Exception {
     Path file = Files.write(directory.resolve("wallet.json"), new byte[1 << 20]);
