@@ -98,7 +98,7 @@ public record NodeConfig(
    *
    * @param file a TOML file, null for that of {@code PARLEY_CONFIG}, or else {@link #DEFAULT_FILE}
    *     if there is one
-   * @param environment environment variables; only {@code PARLEY_…} are used
+   * @param environment environment variables; only {@code PARLEY_…} and declared aliases are used
    * @param flags values by the name of the setting, such as {@code http.port}
    * @throws InvalidSetting for the first invalid setting
    */
@@ -224,6 +224,7 @@ public record NodeConfig(
    * that is almost the name of a setting is reported as a typo.
    */
   static void readEnvironment(Map<String, String> environment, Settings settings) {
+    settings.readVariableAliases(environment);
     Set<String> variables = new TreeSet<>();
     for (String name :
         Stream.concat(settings.known().stream(), settings.removed().stream()).toList()) {

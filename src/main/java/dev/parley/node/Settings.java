@@ -43,6 +43,9 @@ public final class Settings {
   /** The names that earlier versions had. */
   private final Set<String> removed = new TreeSet<>();
 
+  /** Environment variables of other software, by the name of the setting that they set. */
+  private final Map<String, String> variableAliases = new LinkedHashMap<>();
+
   Settings() {}
 
   void put(String name, String value, String source) {
@@ -241,6 +244,25 @@ public final class Settings {
 
   Set<String> removed() {
     return Set.copyOf(removed);
+  }
+
+  /**
+   * Declares a second environment variable for a setting. It overrides the file; the setting's
+   * {@code PARLEY_…} variable and its flag override it.
+   */
+  public void declareVariableAlias(String name, String variable) {
+    variableAliases.put(name, variable);
+  }
+
+  /** Applies the declared aliases that are set and not blank. */
+  void readVariableAliases(Map<String, String> environment) {
+    variableAliases.forEach(
+        (name, variable) -> {
+          String value = environment.getOrDefault(variable, "");
+          if (!value.isBlank()) {
+            put(name, value, variable);
+          }
+        });
   }
 
   /** Returns the warning about the removed settings that a source still has. */

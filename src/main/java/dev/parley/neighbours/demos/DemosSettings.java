@@ -104,6 +104,7 @@ final class DemosSettings {
 
   private SignalingServerOptions signaling() {
     settings.declareRemoved(table + "bridge");
+    settings.declareVariableAlias(table + "port", "RPC_SIGNALING_PORT");
     SignalingServerOptions defaults = SignalingServerOptions.DEFAULT;
     return new SignalingServerOptions(
         sockets(defaults.sockets()),

@@ -102,6 +102,29 @@ class DemosSettingsTest {
     assertThat(load("[demos.signaling]\nport = 1").extensions()).isEmpty();
   }
 
+  @Test
+  void rpc_signaling_port_overrides_the_file_but_not_the_parley_variable() throws IOException {
+    assertThat(signalingPort(Map.of("RPC_SIGNALING_PORT", ""))).isEqualTo(30);
+    assertThat(signalingPort(Map.of("RPC_SIGNALING_PORT", "40"))).isEqualTo(40);
+    assertThat(
+            signalingPort(Map.of("RPC_SIGNALING_PORT", "40", "PARLEY_DEMOS_SIGNALING_PORT", "50")))
+        .isEqualTo(50);
+  }
+
+  @Test
+  void an_invalid_rpc_signaling_port_is_named_in_the_error() {
+    assertThatThrownBy(() -> signalingPort(Map.of("RPC_SIGNALING_PORT", "x")))
+        .isInstanceOf(InvalidSetting.class)
+        .hasMessageStartingWith("demos.signaling.port = x (RPC_SIGNALING_PORT) must ");
+  }
+
+  private int signalingPort(Map<String, String> environment) throws IOException {
+    Path file = Files.writeString(directory.resolve("node.toml"), "demos.signaling.port = 30");
+    ParleyOptions options =
+        NodeConfig.load(file, environment, Map.of("roles", "demos-signaling")).options();
+    return ((DemosServerOptions) options.extensions().get(0)).signaling().sockets().port();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
