@@ -84,7 +84,9 @@ final class SendCommand extends Command implements Callable<Void> {
       chat.print(sent);
       new ChatFormat(link).blocked(recipient).ifPresent(err()::println);
       if (replicated.get() && !sent.receipt().isReplicated()) {
-        throw new Failure("the message was sent, but no second node has confirmed it");
+        throw new Failure(
+            "the message was sent, but no second node has confirmed it; a peer can confirm only"
+                + " if it is in the same private network or in http.other_nodes");
       }
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, "--unencrypted");

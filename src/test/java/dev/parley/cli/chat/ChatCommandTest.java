@@ -93,7 +93,7 @@ class ChatCommandTest {
     Result result = as("bob", "send", alice, "alone", "--replicated");
 
     assertThat(result.out()).startsWith("committed ");
-    assertThat(result.err()).contains("was sent, but no second node");
+    assertThat(result.err()).contains("was sent, but no second node", "http.other_nodes");
     assertThat(result.code()).isEqualTo(1);
   }
 
