@@ -31,7 +31,10 @@ public enum ProofAlgorithm {
     }
   },
 
-  /** Ed25519, over the same text as {@link #FALCON}. */
+  /**
+   * Ed25519, over the unchanged message or, as the Demos SDK signs, over the same text as {@link
+   * #FALCON}.
+   */
   ED25519("ed25519", Ed25519.PUBLIC_KEY_SIZE) {
     @Override
     boolean holds(byte[] publicKey, byte[] message, byte[] signature) {
@@ -39,7 +42,9 @@ public enum ProofAlgorithm {
         throw new InvalidProof("an ed25519 signature has 64 bytes, not " + signature.length);
       }
       byte[] text = WhatwgText.roundTrip(message);
-      return Ed25519.verify(signature, 0, publicKey, 0, text, 0, text.length);
+      return Ed25519.verify(signature, 0, publicKey, 0, text, 0, text.length)
+          || (!Arrays.equals(text, message)
+              && Ed25519.verify(signature, 0, publicKey, 0, message, 0, message.length));
     }
   };
 

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,29 @@ class RegistrationRulesTest {
       client.send("register", registration);
       client.expectError(type, details);
     }
+  }
+
+  @Test
+  void a_standard_ed25519_signature_registers_exactly_the_bytes_that_it_covers() {
+    byte[] secret = new byte[Ed25519.SECRET_KEY_SIZE];
+    byte[] notUtf8 = {1, (byte) 0xff};
+    byte[] sameAsText = {1, (byte) 0xfe};
+    byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
+    Ed25519.sign(secret, 0, notUtf8, 0, notUtf8.length, signature, 0);
+    ProofKey key = ProofKey.ed25519(secret);
+
+    try (RunningSignaling server = RunningSignaling.start(data);
+        TestClient client = server.connect()) {
+      refused(server, withSignature(key, sameAsText, signature), "INVALID_PROOF", "Invalid proof");
+      registers(client, withSignature(key, notUtf8, signature));
+    }
+  }
+
+  private static JsonObject withSignature(ProofKey key, byte[] publicKey, byte[] signature) {
+    JsonObject proof =
+        TestClient.proof(key, publicKey).put("serializedSignedData", TestClient.base64(signature));
+    return JsonObject.of(
+        "clientId", "alice", "publicKey", TestClient.array(publicKey), "verification", proof);
   }
 
   @Test
