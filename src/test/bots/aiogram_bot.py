@@ -17,7 +17,9 @@ dispatcher = Dispatcher()
 @dispatcher.message(CommandStart())
 async def start(message, bot):
     chat = await bot.get_chat(message.chat.id)
-    await message.answer(f"{NAME} is in {chat.title}")
+    admins = await bot.get_chat_administrators(chat.id)
+    me = await bot.get_chat_member(chat.id, bot.id)
+    await message.answer(f"{NAME} is in {chat.title} as {me.status} with {admins[0].user.first_name}")
 
 
 @dispatcher.message(Command("poll"))

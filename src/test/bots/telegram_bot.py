@@ -11,7 +11,9 @@ chats_of_polls = {}
 
 async def start(update, context):
     chat = await context.bot.get_chat(update.effective_chat.id)
-    await update.message.reply_text(f"{NAME} is in {chat.title}")
+    admins = await context.bot.get_chat_administrators(chat.id)
+    me = await context.bot.get_chat_member(chat.id, context.bot.id)
+    await update.message.reply_text(f"{NAME} is in {chat.title} as {me.status} with {admins[0].user.first_name}")
 
 
 async def ask(update, context):

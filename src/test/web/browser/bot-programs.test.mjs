@@ -39,7 +39,7 @@ for (const [library, script] of [
     const bot = serve(python, [fileURLToPath(new URL(`../../bots/${script}`, import.meta.url))], { variables });
 
     await write(ada, '/start');
-    await sees(ada, `${library} is in Alerts`);
+    await sees(ada, `${library} is in Alerts as member with Ada`);
     await write(ada, 'Ahoy');
     await sees(ada, `${library} heard Ahoy`);
 

@@ -9,12 +9,15 @@ import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Poll;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -62,6 +65,8 @@ final class TelegramApi {
               .put("supports_inline_queries", false);
       case "getupdates" -> getUpdates(given);
       case "getchat" -> json.fullChat(chatOf(given));
+      case "getchatmember" -> getChatMember(given);
+      case "getchatadministrators" -> getChatAdministrators(given);
       case "getfile" -> getFile(given.required("file_id"));
       case "sendmessage" -> sendMessage(given);
       case "sendphoto" -> sendFile(given, "photo");
@@ -73,8 +78,9 @@ final class TelegramApi {
       case "setmessagereaction" -> setMessageReaction(given);
       case "deletewebhook", "setwebhook" -> deleteWebhook(given);
       case "setmycommands" -> true;
+      // Not 404, which python-telegram-bot reports as an invalid token.
       default ->
-          throw new CallRefused(404, "Parley does not have " + method + ". " + Gateway.GUIDE);
+          throw CallRefused.badRequest("unsupported method " + method + ". " + Gateway.GUIDE);
     };
   }
 
@@ -119,6 +125,35 @@ final class TelegramApi {
       updates.confirmAll();
     }
     return true;
+  }
+
+  private JsonObject getChatMember(Parameters given) {
+    Recipient chat = chatOf(given);
+    if (!(recipientOf(given.required("user_id")).orElse(null) instanceof Recipient.Peer user)) {
+      throw CallRefused.badRequest("user not found");
+    }
+    if (chat instanceof Recipient.Group group) {
+      return json.member(user.address(), membersOf(group).get(user.address()));
+    }
+    boolean isParticipant = user.equals(chat) || user.address().equals(client.address());
+    return json.member(user.address(), isParticipant ? Role.MEMBER : null);
+  }
+
+  private JsonArray getChatAdministrators(Parameters given) {
+    if (!(chatOf(given) instanceof Recipient.Group group)) {
+      throw CallRefused.badRequest("there are no administrators in the private chat");
+    }
+    return new JsonArray(
+        membersOf(group).entrySet().stream()
+            .filter(member -> member.getValue() == Role.ADMIN)
+            .map(Map.Entry::getKey)
+            .sorted()
+            .map(admin -> json.member(admin, Role.ADMIN))
+            .toList());
+  }
+
+  private Map<Address, Role> membersOf(Recipient.Group group) {
+    return await(client.group(group.chat())).members();
   }
 
   private JsonObject sendMessage(Parameters given) {
@@ -228,19 +263,21 @@ final class TelegramApi {
     return true;
   }
 
-  /** A chat is named by its number. The address of a user, or the id of a group, works too. */
   private Recipient chatOf(Parameters given) {
-    String id = given.required("chat_id");
-    Optional<Recipient> named = Optional.empty();
-    if (id.matches("-?\\d{1,18}")) {
-      named = numbers.chat(Long.parseLong(id));
-    } else if (id.matches("0x\\p{XDigit}{40}|\\p{XDigit}{64}")) {
-      named = Optional.of(Recipient.parse(id));
-    }
-    return named
+    return recipientOf(given.required("chat_id"))
         .filter(
             chat -> !(chat instanceof Recipient.Group it) || secrets.group(it.chat()).isPresent())
         .orElseThrow(() -> CallRefused.badRequest("chat not found"));
+  }
+
+  /** Resolves a number that the gateway has issued, a user's address or a group's id. */
+  private Optional<Recipient> recipientOf(String id) {
+    if (id.matches("-?\\d{1,18}")) {
+      return numbers.chat(Long.parseLong(id));
+    }
+    return id.matches("0x\\p{XDigit}{40}|\\p{XDigit}{64}")
+        ? Optional.of(Recipient.parse(id))
+        : Optional.empty();
   }
 
   /** 0 if it is no reply. A message is sent also if the one that it answers is not known. */

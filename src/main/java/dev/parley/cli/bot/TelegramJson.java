@@ -14,6 +14,7 @@ import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes users, chats and messages as Telegram does. The methods block. */
 final class TelegramJson {
@@ -94,6 +96,33 @@ final class TelegramJson {
         .put("accent_color_id", 0)
         .put("max_reaction_count", 1)
         .put("accepted_gift_types", gifts);
+  }
+
+  /** Returns a ChatMember, with every right that libraries require. A non-member has no role. */
+  JsonObject member(Address user, @Nullable Role role) {
+    JsonObject json = JsonObject.of("user", user.equals(client.address()) ? me() : user(user));
+    if (role != Role.ADMIN) {
+      return json.put("status", role == null ? "left" : "member");
+    }
+    Stream.of(
+            "can_manage_chat",
+            "can_delete_messages",
+            "can_restrict_members",
+            "can_promote_members",
+            "can_change_info",
+            "can_invite_users",
+            "can_pin_messages")
+        .forEach(right -> json.put(right, true));
+    Stream.of(
+            "can_be_edited",
+            "is_anonymous",
+            "can_manage_video_chats",
+            "can_post_stories",
+            "can_edit_stories",
+            "can_delete_stories",
+            "can_send_welcome_messages")
+        .forEach(right -> json.put(right, false));
+    return json.put("status", "administrator");
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -215,6 +216,35 @@ class GatewayIT {
   }
 
   @Test
+  void a_program_reads_the_current_roles_in_a_chat() throws IOException {
+    RunningBot bot = readyBot("Doorman");
+    long chat = bot.chatId("Alerts");
+    long self = bot.call("getMe").getLong("id");
+    Address ben = club.person("Ben", Role.MEMBER).address();
+
+    JsonArray admins = bot.call("getChatAdministrators", "chat_id", chat).getJsonArray("result");
+    assertThat(admins).hasSize(1);
+    long admin = admins.getJsonObject(0).getJsonObject("user").getLong("id");
+    assertThat(status(bot, chat, admin)).isEqualTo("administrator");
+    assertThat(status(bot, chat, self)).isEqualTo("member");
+    assertThat(status(bot, chat, ben)).isEqualTo("left");
+    assertThat(status(bot, admin, admin)).isEqualTo("member");
+    assertThat(status(bot, admin, ben)).isEqualTo("left");
+    await(ada.groups().add(alerts.chat(), ben, Role.ADMIN));
+    await().until(() -> status(bot, chat, ben).equals("administrator"));
+
+    assertRefused(
+        request(bot.url("getChatMember?user_id=7&chat_id=" + chat), null), 400, "user not found");
+    assertRefused(
+        request(bot.url("getChatAdministrators?chat_id=" + admin), null), 400, "private chat");
+  }
+
+  private static String status(RunningBot bot, long chat, Object user) {
+    return bot.call("getChatMember", "chat_id", chat, "user_id", user.toString())
+        .getString("status");
+  }
+
+  @Test
   void bad_requests_get_a_clear_refusal_and_no_secret_is_logged() throws IOException {
     RunningBot bot = readyBot("Guard");
     String hook = bot.hook("Alerts");
@@ -232,7 +262,7 @@ class GatewayIT {
     assertRefused(request(bot.api() + "/file/bot1:wrong/1-0", null), 401, "the token is wrong");
     assertRefused(request(bot.api() + "/hooks/wrong", "x"), 404, "no such webhook");
     assertRefused(request(hook, null), 405, "only POST");
-    assertRefused(request(bot.url("sendSticker"), null), 404, "/docs/build/gateway");
+    assertRefused(request(bot.url("sendSticker"), null), 400, "/docs/build/gateway");
     assertRefused(request(hook, "x", "Origin", "https://evil.example"), 403, "web pages");
     assertRefused(
         request(send + "&text=x", null, "Sec-Fetch-Site", "cross-site"), 403, "web pages");
