@@ -14,6 +14,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.StorageUsage;
+import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Standing;
@@ -23,6 +24,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
@@ -81,6 +83,35 @@ class NetworkStorageTest {
         .rootCause()
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.code()).isEqualTo("not_admin"));
+  }
+
+  @Test
+  void the_open_link_of_a_listed_group_is_a_stranger_only_when_it_floods() {
+    NetworkClient founder =
+        NetworkClient.of(network.client(network.first(), network.addPerson(Role.MEMBER)));
+    Hash group = await(founder.createListed(ChatKind.GROUP, "Juniors", false, false)).chat();
+    await(
+        NetworkClient.of(network.client(network.first(), network.addPerson(Role.MEMBER)))
+            .joinListed(group));
+
+    StorageUsage usage = await(admin.storage(50));
+    assertThat(usage.strangers()).isZero();
+    assertThat(usage.authors()).noneMatch(author -> author.standing().equals("stranger"));
+
+    Author link =
+        new Author(ListedGroupOps.linkKey(group), SigningString.PLAIN, network.first().peerId());
+    long ts = System.currentTimeMillis();
+    for (int i = 0; i < 20; i++) {
+      Message junk =
+          link.record(
+              ts - i,
+              signed ->
+                  Message.dialog(signed.author(), 0, "x".repeat(60_000), Bytes.EMPTY, signed));
+      Submission submission =
+          new Submission(List.of(junk.stamped(Hlc.of(ts, i))), Source.REPLICA, false);
+      await(vertx.eventBus().request(network.first().addresses().writer(), submission));
+    }
+    assertThat(await(admin.storage(50)).strangers()).isGreaterThan(1_200_000);
   }
 
   @Test

@@ -15,6 +15,9 @@ import java.util.List;
  */
 public record Storage(long total, long strangers, List<Author> authors) {
 
+  /** The joins that invite links sign normally take less space than this; more suggests abuse. */
+  public static final long ORDINARY_JOIN_BYTES = 1_000_000;
+
   /** An author, and the bytes of all records that the author has signed. */
   public record Author(Address address, long bytes, Standing standing) {}
 

@@ -109,7 +109,7 @@ public final class StoreReads {
     rosterHistory = new RosterHistory(database);
     invitations = new Invitations(groups, roster, nowMs);
     listedGroups = new ListedGroups(database, purged::takesChat, nowMs);
-    storage = new StorageReads(database);
+    storage = new StorageReads(database, listedGroups);
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);

@@ -2,7 +2,12 @@ package dev.parley.node.replication.intake;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.Storage;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,17 +33,20 @@ public final class PeerBytes {
   private static final long HOUR_MILLIS = 3_600_000;
 
   /**
-   * @param strangerBytes the part whose authors were not in the roster when it arrived
+   * @param strangerBytes the part whose authors were not in the roster when it arrived. Group links
+   *     sign joins and are not in the roster, so joins are included only from {@link
+   *     Storage#ORDINARY_JOIN_BYTES} on.
    */
   public record Total(long bytes, long strangerBytes) {}
 
-  private record Sender(String peer, Address author) {}
+  private record Sender(String peer, Address author, boolean isJoin) {}
 
   /** The sums of one peer for each hour, in a ring. */
   private static final class Day {
     private final long[] hours = new long[HOURS];
     private final long[] bytes = new long[HOURS];
     private final long[] strangerBytes = new long[HOURS];
+    private final long[] joinBytes = new long[HOURS];
 
     private int slot(long hour) {
       int slot = Math.floorMod(hour, HOURS);
@@ -46,13 +54,17 @@ public final class PeerBytes {
         hours[slot] = hour;
         bytes[slot] = 0;
         strangerBytes[slot] = 0;
+        joinBytes[slot] = 0;
       }
       return slot;
     }
 
     private Total total(long hour) {
       LongStream.range(0, HOURS).forEach(ago -> slot(hour - ago));
-      return new Total(LongStream.of(bytes).sum(), LongStream.of(strangerBytes).sum());
+      long joins = LongStream.of(joinBytes).sum();
+      return new Total(
+          LongStream.of(bytes).sum(),
+          LongStream.of(strangerBytes).sum() + (joins < Storage.ORDINARY_JOIN_BYTES ? 0 : joins));
     }
   }
 
@@ -71,11 +83,13 @@ public final class PeerBytes {
     this.standings = standings;
   }
 
-  void add(String peer, Address author, long bytes) {
+  void add(String peer, SignedRecord record, long bytes) {
     Day day = days.computeIfAbsent(peer, first -> new Day());
     day.bytes[day.slot(hour())] += bytes;
     if (standings != null && unchecked.size() < MAX_AUTHORS) {
-      unchecked.merge(new Sender(peer, author), bytes, Long::sum);
+      boolean isJoin =
+          record instanceof MemberOp op && op.type() == OpType.ADD && op.role() == Role.MEMBER;
+      unchecked.merge(new Sender(peer, record.author(), isJoin), bytes, Long::sum);
     }
   }
 
@@ -96,7 +110,8 @@ public final class PeerBytes {
       long bytes = unchecked.remove(senders.get(i));
       Day day = days.get(senders.get(i).peer());
       if (day != null && found.get(i) == Standing.STRANGER) {
-        day.strangerBytes[day.slot(hour())] += bytes;
+        long[] sums = senders.get(i).isJoin() ? day.joinBytes : day.strangerBytes;
+        sums[day.slot(hour())] += bytes;
       }
     }
     checking = false;

@@ -193,7 +193,7 @@ public final class RecordVerifier implements Replica {
         // Admins see the file too. The limit leaves it out, or it would hold up the peer's
         // messages.
         long named = one.record() instanceof FileRecord file ? file.size() : 0;
-        peerBytes.add(peer, one.record().author(), size + named);
+        peerBytes.add(peer, one.record(), size + named);
         sum += size;
       }
     }

@@ -19,10 +19,12 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Answers the queries about listed groups. A node is a member of the groups that it has created, so
@@ -58,9 +60,7 @@ public final class ListedGroups {
 
   public ListedGroup.Page page(Query.ListedGroups asked) {
     List<Hash> ids =
-        roster
-            .presentAndFormerNodes()
-            .flatMap(node -> groupsOf(node).stream())
+        groupsOfNodes()
             .filter(id -> asked.after() == null || id.compareTo(asked.after()) > 0)
             .distinct()
             .sorted()
@@ -73,6 +73,19 @@ public final class ListedGroups {
 
   public ListedGroup.Page one(Query.ListedGroupOf asked) {
     return new ListedGroup.Page(describe(List.of(asked.chat()), asked.reader()), null);
+  }
+
+  /** Returns the key of each listed group's open link, which signs the joins of that group. */
+  public Stream<Address> linkKeys() {
+    return groupsOfNodes()
+        .map(this::rulesOf)
+        .filter(Objects::nonNull)
+        .flatMap(rules -> rules.linkKey().stream())
+        .distinct();
+  }
+
+  private Stream<Hash> groupsOfNodes() {
+    return roster.presentAndFormerNodes().flatMap(node -> groupsOf(node).stream());
   }
 
   private List<Hash> groupsOf(Address node) {

@@ -26,6 +26,7 @@ import dev.parley.protocol.Seniority;
 import dev.parley.protocol.Term;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -88,6 +89,11 @@ final class ListedRules {
 
   Address node() {
     return node;
+  }
+
+  /** Returns the key of the open link, even if the link was revoked. */
+  Optional<Address> linkKey() {
+    return rows.madeBy(chat, node).map(LimitedAdd::key).findFirst();
   }
 
   /** The add of the open link; null if it has none. Only an admin can end it, not its own key. */
