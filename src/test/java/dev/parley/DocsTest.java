@@ -113,6 +113,26 @@ class DocsTest {
   }
 
   @Test
+  void every_class_on_the_conformance_page_exists() throws IOException {
+    List<Path> sources = new ArrayList<>();
+    for (String root : List.of("src/main/java", "src/test/java")) {
+      try (Stream<Path> files = Files.walk(Path.of(root))) {
+        files.forEach(sources::add);
+      }
+    }
+    List<Path> named =
+        Pattern.compile("`((?:[a-z]+\\.)*[A-Z][A-Za-z0-9]+)`")
+            .matcher(Files.readString(DOCS.resolve("design/conformance.md")))
+            .results()
+            .map(name -> Path.of(name.group(1).replace('.', '/') + ".java"))
+            .toList();
+
+    assertThat(named)
+        .isNotEmpty()
+        .allMatch(name -> sources.stream().anyMatch(source -> source.endsWith(name)));
+  }
+
+  @Test
   void every_page_of_the_protocol_begins_with_its_maturity() throws IOException {
     assertThat(pages())
         .filteredOn(page -> page.startsWith(DOCS.resolve("protocol")))

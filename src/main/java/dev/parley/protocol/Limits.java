@@ -27,7 +27,7 @@ public final class Limits {
   public static final int TITLE_BYTES = 256;
   public static final int BLOB_BYTES = 8 * 1024;
 
-  /** The largest blob that nodes of p2p-mes alone accept. It has room for a key and a name. */
+  /** The size of an identity blob with only a key and a name, and the limit for that of a node. */
   public static final int SMALL_BLOB_BYTES = 128;
 
   public static final int NONCE_BYTES = 16;

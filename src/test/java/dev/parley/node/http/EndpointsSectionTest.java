@@ -18,10 +18,10 @@ class EndpointsSectionTest {
   private final String markdown = new EndpointsSection().markdown();
 
   @Test
-  void the_core_of_p2p_mes_is_listed_first() {
+  void the_core_api_is_listed_first() {
     String first = markdown.split("\n## ")[0];
 
-    assertThat(first).startsWith("## The core of p2p-mes\n");
+    assertThat(first).startsWith("## The core API\n");
     assertThat(requests(first))
         .containsExactlyInAnyOrder(
             "POST /dialogs/{peer}/messages",
@@ -51,7 +51,7 @@ class EndpointsSectionTest {
         .allMatch(
             operation ->
                 operation.getBoolean("x-p2p-mes", false)
-                    == operation.getString("description", "").startsWith("**Core of p2p-mes.**"));
+                    == operation.getString("description", "").startsWith("**Core API.**"));
   }
 
   private static List<String> requests(String markdown) {

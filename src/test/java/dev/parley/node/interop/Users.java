@@ -22,7 +22,7 @@ import java.util.Set;
 /** Two people, and what Ann writes to Bob: as a foreigner is told to, and as a node does it. */
 final class Users {
 
-  /** The domains of p2p-mes alone, which the foreign nodes have. */
+  /** The domains that the js-libp2p test nodes implement. */
   static final Set<Domain> DOMAINS = EnumSet.range(Domain.MESSAGES, Domain.READS);
 
   private static final Bytes NONCE = Bytes.of(new byte[16]);
@@ -56,7 +56,7 @@ final class Users {
       case IDENTITY -> new JsonObject().put("blob", "7b7d");
       case READS ->
           new JsonObject().put("chat_id", dialog().toHex()).put("position", "" + POSITION);
-      case FILES -> throw new IllegalArgumentException("p2p-mes has no files");
+      case FILES -> throw new IllegalArgumentException("the test nodes have no files");
     };
   }
 
@@ -82,7 +82,7 @@ final class Users {
               signed);
       case IDENTITY -> Identity.of(NONCE, signed);
       case READS -> ReadMark.of(dialog(), POSITION, signed);
-      case FILES -> throw new IllegalArgumentException("p2p-mes has no files");
+      case FILES -> throw new IllegalArgumentException("the test nodes have no files");
     };
   }
 

@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** All endpoints in a few words each, from the OpenAPI description. Those of p2p-mes come first. */
+/** All endpoints in a few words each, from the OpenAPI description. The core API comes first. */
 public final class EndpointsSection implements GeneratedSection {
 
   private static final List<String> METHODS = List.of("get", "put", "post", "delete");
-  private static final String CORE_TITLE = "The core of p2p-mes";
+  private static final String CORE_TITLE = "The core API";
   private static final String CORE_TEXT =
       "These requests and `GET /node` are enough for a plain client. Parley adds all others.";
 
