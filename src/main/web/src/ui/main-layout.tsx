@@ -48,7 +48,7 @@ export function MainLayout(): JSX.Element {
       {request ? <Waiting request={request} /> : route.value.at === 'operator' ? <Operator /> : <Panes />}
       <OpenedLink />
       {incoming.value && <ShareSheet shared={incoming.value} />}
-      <NotificationOffer />
+      {route.value.at !== 'operator' && <NotificationOffer />}
       <Announcer />
       <ConnectionAnnouncer />
     </>

@@ -64,6 +64,20 @@ test('the offer waits until the user is let in, outlasts a change of the route, 
     await expect.poll(() => calls(page)).toStrictEqual([]);
   }));
 
+test('the offer does not cover the operator page, and appears after leaving it', () =>
+  visit('', {}, async page => {
+    await withPermission('granted')(page);
+    await notOfferedYet(page);
+    await offer(page).waitFor();
+
+    await page.evaluate(() => window.go({ at: 'operator' }));
+    await page.locator('.operator').waitFor();
+    await expect(offer(page)).toHaveCount(0);
+
+    await page.evaluate(() => window.go({ at: 'list' }));
+    await offer(page).waitFor();
+  }));
+
 test('without a push service the page says that notifications need it to be open', () =>
   visit('', { expectedErrors: /no service/ }, async page => {
     await withPermission('granted')(page);
