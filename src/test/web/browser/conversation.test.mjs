@@ -227,6 +227,8 @@ test('files go between the page and the terminal, and the page opens a key file 
   await sent(other, 'And the rope.');
   const later = await chat('ken', 'secret', 'read', mara);
   assert.match(later, /And the rope\./);
+  await chatRow(page, 'And the rope.').click();
+  await sees(page, 'And the rope.');
 });
 
 test('the code that the node prints makes an operator, and only one', async () => {
