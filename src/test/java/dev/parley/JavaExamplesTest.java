@@ -360,7 +360,8 @@ public class JavaExamplesTest {
         Files.readString(project.resolve("app/pom.xml"))
             + Files.readString(project.resolve("bot/pom.xml"));
 
-    for (String page : List.of("build/embedding.md", "build/java-client.md")) {
+    for (String page :
+        List.of("build/embedding.md", "build/java-client.md", "../../../../README.md")) {
       assertThat(blocks(page, "xml").flatMap(String::lines).map(String::strip))
           .isNotEmpty()
           .allMatch(poms::contains);

@@ -60,7 +60,15 @@ class ShellGuidesIT {
 
     urlOf(shell.start(shell.block("java -jar")));
 
-    shell.assertAllBlocksRanBut(".ci/start", ".ci/run", "--data club", "Parley.create");
+    shell.assertAllBlocksRanBut(
+        ".ci/start",
+        ".ci/run",
+        "--data club",
+        "Parley.create",
+        "<dependency>",
+        "start()",
+        "ada()",
+        "kill -9");
   }
 
   @Test
