@@ -1,5 +1,6 @@
 package dev.parley.node.http;
 
+import dev.parley.base.netty.ReservedPorts;
 import dev.parley.node.http.monitor.NodeDescription;
 import dev.parley.node.http.network.EntranceOptions;
 import dev.parley.node.http.operator.OperatorOptions;
@@ -16,7 +17,6 @@ import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.LocalMap;
 import io.vertx.ext.web.Router;
 import java.net.BindException;
 import java.time.InstantSource;
@@ -25,8 +25,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The HTTP server of a node: the API, the pages and monitoring. */
 public final class HttpService {
-
-  private static final String PORTS = "parley.http.ports";
 
   private final Vertx vertx;
   private final HttpOptions options;
@@ -185,9 +183,9 @@ public final class HttpService {
    */
   private int reserve(int port) throws BindException {
     int number = port == 0 ? -1 : port;
-    while (ports().putIfAbsent(number, nodeId) != null) {
+    while (ReservedPorts.of(vertx).putIfAbsent(number, nodeId) != null) {
       if (port != 0) {
-        throw new BindException("port " + port + " is taken by another node of this process");
+        throw new BindException("port " + port + " is taken by another server of this process");
       }
       number--;
     }
@@ -196,10 +194,6 @@ public final class HttpService {
   }
 
   private void release() {
-    reserved.forEach(number -> ports().removeIfPresent(number, nodeId));
-  }
-
-  private LocalMap<Integer, String> ports() {
-    return vertx.sharedData().getLocalMap(PORTS);
+    reserved.forEach(number -> ReservedPorts.of(vertx).removeIfPresent(number, nodeId));
   }
 }

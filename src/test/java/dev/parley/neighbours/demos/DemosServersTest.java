@@ -3,6 +3,7 @@ package dev.parley.neighbours.demos;
 import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Copy;
 import dev.parley.FreePort;
@@ -29,6 +30,8 @@ import dev.parley.node.bus.Warning;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -202,5 +205,23 @@ class DemosServersTest {
 
     assertThat(node.listeners()).isEmpty();
     await(node.close());
+  }
+
+  @Test
+  void the_http_server_does_not_share_the_signaling_port(@TempDir Path own) {
+    JsonObject port = JsonObject.of("port", FreePort.next());
+    JsonObject settings =
+        JsonObject.of(
+            "data",
+            own.toString(),
+            "roles",
+            JsonArray.of("store", "http", "demos-signaling"),
+            "http",
+            port,
+            "demos",
+            JsonObject.of("signaling", port));
+
+    assertThatThrownBy(() -> await(Parley.create(vertx, ParleyOptions.fromJson(settings))))
+        .hasMessageContaining("is taken by another server");
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.neighbours.demos.server;
 
+import dev.parley.base.netty.ReservedPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.LocalMap;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,8 +10,6 @@ import java.util.function.IntFunction;
 
 /** Finds the first free port from a given one, also among the servers of this process. */
 final class DemosPort {
-
-  private static final String RESERVED = "parley.demos.ports";
 
   /** The last one is never tried, as in the reference. */
   private static final int LAST = 65_534;
@@ -39,7 +37,7 @@ final class DemosPort {
     if (from > LAST) {
       return Future.failedFuture(new IOException("no port is free"));
     }
-    if (reserved(vertx).putIfAbsent(from, true) != null) {
+    if (ReservedPorts.of(vertx).putIfAbsent(from, "demos") != null) {
       return firstFree(vertx, host, from + 1, listen);
     }
     // Vert.x would let two servers of one process share a port, and each get half of the clients.
@@ -49,7 +47,7 @@ final class DemosPort {
         .map(number -> new DemosPort(vertx, from, number))
         .recover(
             taken -> {
-              reserved(vertx).remove(from);
+              ReservedPorts.of(vertx).remove(from);
               return taken instanceof IOException && from < LAST
                   ? firstFree(vertx, host, from + 1, listen)
                   : Future.failedFuture(taken);
@@ -61,16 +59,12 @@ final class DemosPort {
   }
 
   Future<Void> release() {
-    reserved(vertx).remove(reserved);
+    ReservedPorts.of(vertx).remove(reserved);
     return Future.succeededFuture();
   }
 
   private static Void requireFree(String host, int port) throws IOException {
     new ServerSocket(port, 1, InetAddress.getByName(host)).close();
     return null;
-  }
-
-  private static LocalMap<Integer, Boolean> reserved(Vertx vertx) {
-    return vertx.sharedData().getLocalMap(RESERVED);
   }
 }
