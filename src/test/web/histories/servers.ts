@@ -97,7 +97,8 @@ export class Servers {
 
   /** The node keeps its key, and starts without any record. */
   loseDisk(node: Node): Promise<void> {
-    Object.assign(node.settings, { EXPECTED_ERROR: 'there is no database in' });
+    // Each later start reports the same loss, until a peer has had equal records.
+    Object.assign(node.settings, { EXPECTED_ERROR: 'there is no database in|some acknowledged records are missing' });
     return this.lose(node, { round: 0, time: 0 }, 'loses its database', async () =>
       rmSync(join(node.data, 'db'), { recursive: true }),
     );

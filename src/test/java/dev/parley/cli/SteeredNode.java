@@ -33,6 +33,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A node that a test steers by lines of text; {@link #answer} has the commands. It ends with its
@@ -84,10 +85,10 @@ final class SteeredNode {
     }
   }
 
-  /** Appends an error to the file ERROR_LOG, unless it contains the text EXPECTED_ERROR. */
+  /** Appends an error to the file ERROR_LOG, unless it matches the regex EXPECTED_ERROR. */
   private static void recordError(Map<String, String> settings, String error) {
     String expected = settings.get("EXPECTED_ERROR");
-    if (expected != null && error.contains(expected)) {
+    if (expected != null && Pattern.compile(expected).matcher(error).find()) {
       return;
     }
     Path file = Path.of(settings.get("ERROR_LOG"));
