@@ -1,14 +1,17 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
+import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A request was not sent, because the client or its Vert.x is closed. */
-@Internal
+@Stable
+@NullMarked
 public final class ClosedException extends IllegalStateException {
 
   private static final long serialVersionUID = 1;
 
-  ClosedException(Throwable cause) {
+  ClosedException(@Nullable Throwable cause) {
     super("the client is closed", cause);
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.client;
 
+import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
@@ -208,7 +210,7 @@ public final class GroupClient {
 
   /**
    * Adds a member, or gives one another role. The groups of a {@code ChatClient} also give the
-   * newcomer the history, and fail with {@link Malformed} above {@link #MAX_MEMBERS}.
+   * newcomer the history, and fail with {@link RefusedException} above {@link #MAX_MEMBERS}.
    */
   public Future<Receipt> add(Hash chat, Address target, Role role) {
     Future<?> checked =
@@ -236,8 +238,8 @@ public final class GroupClient {
             >= MAX_MEMBERS;
   }
 
-  private static Malformed full() {
-    return new Malformed("a group can have at most " + MAX_MEMBERS + " members");
+  private static RefusedException full() {
+    return new RefusedException(GROUP_FULL, "a group can have at most " + MAX_MEMBERS + " members");
   }
 
   /** See {@link OpStore#added}. */

@@ -2,6 +2,7 @@ package dev.parley.cli.bot;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileException;
@@ -30,6 +31,9 @@ final class CallRefused extends RuntimeException {
     if (failure instanceof CallRefused refusal) {
       return refusal;
     } else if (failure instanceof Malformed || failure instanceof FileException) {
+      return badRequest(failure.getMessage());
+    } else if (failure instanceof RefusedException refused
+        && refused.reason() != RefusedException.Reason.NODE_SYNCING) {
       return badRequest(failure.getMessage());
     } else if (failure instanceof StorageException || Retries.isTemporary(failure)) {
       return new CallRefused(503, failure.getMessage());

@@ -1,11 +1,13 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
 
 import dev.parley.client.ClosedException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.client.store.Coverage;
 import dev.parley.client.store.FetchProgress;
@@ -111,8 +113,8 @@ final class Backfill {
   /** A node that is catching up would pass off a part of a chat as all of it. */
   private JsonObject requireWholeNode() {
     if (await(plain.isCatchingUp())) {
-      throw new IllegalStateException(
-          "the node is still fetching messages from other nodes; try again later");
+      throw new RefusedException(
+          NODE_SYNCING, "the node is still fetching messages from other nodes; try again later");
     }
     return await(plain.status());
   }

@@ -1,6 +1,8 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
@@ -15,6 +17,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Sent;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.IdentityBlob;
@@ -200,7 +203,7 @@ public final class ChatClient {
    * start.
    *
    * @return fails with {@link MissingKeysException} if another device has the keys and this one has
-   *     not, and with {@link IllegalStateException} while the node cannot tell
+   *     not, and with {@link RefusedException} while the node cannot tell
    */
   public Future<Void> publishKey() {
     return procedures.run(
@@ -210,7 +213,8 @@ public final class ChatClient {
             status = await(client.keys().publish());
           }
           if (status instanceof KeyStatus.Unknown) {
-            throw new IllegalStateException(
+            throw new RefusedException(
+                NODE_SYNCING,
                 "the node is still fetching records, and your key may be among them; try again later");
           } else if (!(status instanceof KeyStatus.Ready)) {
             throw new MissingKeysException(status);
@@ -256,8 +260,8 @@ public final class ChatClient {
    * Reacts to a message. It replaces the user's earlier reaction to it.
    *
    * @param emoji one emoji, or empty to take the reaction back
-   * @return fails with {@link Malformed} if the {@link #message} is not found, or if other clients
-   *     would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
+   * @return fails with {@link RefusedException} if the {@link #message} is not found, or if other
+   *     clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
    */
   public Future<Sent> react(Recipient chat, Hash id, String emoji) {
     return change(chat, () -> new Content.Reaction(id, emoji));
@@ -267,8 +271,8 @@ public final class ChatClient {
    * Votes in a poll, which {@link Outgoing#of(Poll)} has sent. It replaces the user's earlier vote.
    *
    * @param options the indexes of the chosen options, from 0; none takes the vote back
-   * @return fails with {@link Malformed} if the {@link #message} is not found, is no poll, or does
-   *     not allow these options
+   * @return fails with {@link RefusedException} if the {@link #message} is not found or is no poll,
+   *     and with {@link Malformed} if the poll does not allow these options
    */
   public Future<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
     return change(chat, () -> writer.voteOn(chat, id, options));
@@ -611,7 +615,7 @@ public final class ChatClient {
    * among the message requests of strangers. Anybody can take a name, so store the result rather
    * than the name.
    *
-   * @return fails with {@link Malformed} if the name is unknown, or if several look like it
+   * @return fails with {@link RefusedException} if the name is unknown, or if several look like it
    */
   public Future<Recipient> findChat(String name) {
     return procedures.call(() -> new NameResolver(this).chat(name));
@@ -691,7 +695,8 @@ public final class ChatClient {
    * Pins a message of a group for all its members. It is for admins. A sixth pin replaces the
    * oldest.
    *
-   * @return fails with {@link Malformed} if the {@link #message} is not found, or was deleted
+   * @return fails with {@link RefusedException} if the {@link #message} is not found, or was
+   *     deleted
    */
   public Future<Receipt> pin(Hash group, Hash id) {
     return procedures.call(() -> new Pins(reader, group).pin(id));
@@ -741,8 +746,8 @@ public final class ChatClient {
   /**
    * Turns a link into a group off. Those who came by it stay.
    *
-   * @return fails with {@link Malformed} if the group has no such link that the user may revoke,
-   *     and may fail with {@link ManyJoinsException}
+   * @return fails with {@link RefusedException} if the group has no such link that the user may
+   *     revoke, and may fail with {@link ManyJoinsException}
    */
   public Future<Void> revoke(Hash group, JoinLink link) {
     return procedures.run(
@@ -753,7 +758,9 @@ public final class ChatClient {
                   .filter(one -> one.address().equals(key))
                   .findFirst()
                   .orElseThrow(
-                      () -> new Malformed("link", "is not among those that you can revoke"));
+                      () ->
+                          new RefusedException(
+                              NOT_FOUND, "the link is not among those that you can revoke"));
           await(links().revoke(listed));
         });
   }

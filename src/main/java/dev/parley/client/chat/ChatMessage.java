@@ -1,9 +1,12 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Mention;
@@ -292,11 +295,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return posted;
   }
 
-  /** A vote on this message. Throws {@link Malformed} if readers would not count it. */
+  /** A vote on this message. Throws if readers would not count it. */
   Content.Vote vote(List<Integer> options) {
     Poll poll = poll();
     if (poll == null) {
-      throw new Malformed("this message is no poll");
+      throw new RefusedException(NOT_ALLOWED, "this message is no poll");
     }
     Content.Vote vote = new Content.Vote(id(), options, poll.hash());
     if (!poll.allows(vote.options())) {

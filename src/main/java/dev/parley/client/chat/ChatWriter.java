@@ -1,12 +1,16 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
@@ -206,7 +210,7 @@ final class ChatWriter {
     if (to instanceof Recipient.Group group
         && isReadOnly(client.knownGroupState(group.chat()))
         && isReadOnly(await(client.readGroup(group.chat())))) {
-      throw new Malformed("only admins can write in this channel");
+      throw new RefusedException(NOT_ALLOWED, "only admins can write in this channel");
     }
   }
 
@@ -272,7 +276,7 @@ final class ChatWriter {
    * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
    *
    * @return null if an earlier attempt has arrived
-   * @throws Malformed if other clients would ignore it
+   * @throws RefusedException if other clients would ignore it
    */
   Sent change(Recipient chat, Content change, Attempts attempts) {
     Consumer<Message> check = record -> attempts.signed(change, Repeats.Attempt.of(record));
@@ -297,7 +301,7 @@ final class ChatWriter {
             : target(chat, id, Actions::react, "you cannot " + verb + " this message");
     if (change instanceof Content.Vote vote
         && !target.vote(vote.options()).pollHash().equals(vote.pollHash())) {
-      throw new Malformed("this poll has changed");
+      throw new RefusedException(CONFLICT, "this poll has changed");
     }
     if (change instanceof Content.Edit && change.text().isEmpty() && target.files().isEmpty()) {
       throw new Malformed("text", "must not be empty without a file");
@@ -328,9 +332,14 @@ final class ChatWriter {
     ChatMessage message =
         reader
             .find(chat, id)
-            .orElseThrow(() -> new Malformed("the message " + id + " was not found in this chat"));
+            .orElseThrow(
+                () ->
+                    new RefusedException(
+                        NOT_FOUND, "the message " + id + " was not found in this chat"));
     if (!isAllowed.test(message.actions())) {
-      throw new Malformed(message.deletedBy() == null ? refusal : "this message was deleted");
+      throw message.deletedBy() == null
+          ? new RefusedException(NOT_ALLOWED, refusal)
+          : new RefusedException(NOT_FOUND, "this message was deleted");
     }
     return message;
   }

@@ -1,8 +1,9 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ConversationPage.Conversation;
@@ -10,6 +11,7 @@ import dev.parley.client.GroupClient;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.network.KeyChanges;
@@ -61,7 +63,7 @@ public final class KeyChangeClient {
    * Lets the dialog with an old key go on with the new one: it is listed as one conversation, with
    * the messages of both. Ask the user first, and say who has confirmed it.
    *
-   * @return fails with {@link Malformed} if the roster says something else by now
+   * @return fails with {@link RefusedException} if the roster says something else by now
    */
   public Future<Void> accept(NewKey change) {
     return procedures.run(
@@ -85,7 +87,7 @@ public final class KeyChangeClient {
   private KeyChanges requireCurrent(NewKey change) {
     KeyChanges changes = await(chat.encrypted().readKeyChanges());
     if (changes.newKey(change.old()).filter(now -> now.key().equals(change.key())).isEmpty()) {
-      throw new Malformed(change.key() + " is not the new key of " + change.old());
+      throw new RefusedException(CONFLICT, change.key() + " is not the new key of " + change.old());
     }
     return changes;
   }
@@ -134,7 +136,7 @@ public final class KeyChangeClient {
    * that without asking the user: an admin of the network can announce any key as somebody's new
    * one, and could then read the group.
    *
-   * @return fails with {@link Malformed} if there is nothing that the user could change
+   * @return fails with {@link RefusedException} if there is nothing that the user could change
    */
   public Future<Void> putInPlace(Hash group, NewKey change) {
     return procedures.run(
@@ -143,7 +145,8 @@ public final class KeyChangeClient {
           List<Change> plan =
               plan(GroupState.of(await(client.groups().ops(group))), change, changes);
           if (plan.isEmpty()) {
-            throw new Malformed(
+            throw new RefusedException(
+                NOT_ALLOWED,
                 "you cannot put the new key in the place of the old one in this group");
           }
           plan.forEach(step -> await(client.groups().sender().send(group, step)));

@@ -1,11 +1,14 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.AMBIGUOUS_NAME;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
@@ -24,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the user or group that a name refers to. The methods block, and throw {@link Malformed}
- * unless there is exactly one.
+ * Finds the user or group that a name refers to. The methods block, and throw {@link
+ * RefusedException} unless there is exactly one.
  *
  * <p>Anybody can take any name. Therefore message requests from strangers are not candidates, names
  * that look alike are ambiguous, and an address or a chat id is never treated as a name.
@@ -95,9 +98,11 @@ public final class NameResolver {
               .limit(MAX_LISTED_MATCHES)
               .map(Recipient::toString)
               .collect(Collectors.joining(", "));
-      throw new Malformed("the name \"%s\" is ambiguous; use one of: %s".formatted(name, ids));
+      throw new RefusedException(
+          AMBIGUOUS_NAME, "the name \"%s\" is ambiguous; use one of: %s".formatted(name, ids));
     } else if (similar.stream().noneMatch(one -> one.name.equalsIgnoreCase(name))) {
-      throw new Malformed(
+      throw new RefusedException(
+          NOT_FOUND,
           "found no %s named \"%s\"; give the whole name, or the address or chat id"
               .formatted(noun, name));
     }

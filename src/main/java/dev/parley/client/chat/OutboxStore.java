@@ -1,8 +1,11 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
+import dev.parley.client.RefusedException;
 import dev.parley.client.chat.Outbox.Entry;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
@@ -238,7 +241,7 @@ final class OutboxStore {
       FileUpload file = FileUpload.of(Path.of(path));
       if (file.file().size() != queued.size() || !file.path().equals(Optional.of(Path.of(path)))) {
         file.close();
-        throw new Malformed(path + " has changed since it was queued");
+        throw new RefusedException(CONFLICT, path + " has changed since it was queued");
       }
       return file;
     } catch (IOException e) {

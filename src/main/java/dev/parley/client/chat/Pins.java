@@ -1,14 +1,15 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.Change;
 import dev.parley.client.GroupClient;
 import dev.parley.client.GroupInfo;
 import dev.parley.client.GroupInfo.Pin;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.store.FullMessage;
@@ -76,7 +77,9 @@ record Pins(ChatReader reader, Hash group) {
             .find(new Recipient.Group(group), id)
             .filter(ChatMessage::hasText)
             .orElseThrow(
-                () -> new Malformed("there is no message " + id + " to pin in this group"));
+                () ->
+                    new RefusedException(
+                        NOT_FOUND, "there is no message " + id + " to pin in this group"));
     return change(message.id(), List.of(new Pin(message.id(), message.posted().ts())));
   }
 

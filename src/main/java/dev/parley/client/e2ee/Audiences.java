@@ -1,12 +1,13 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NOT_A_MEMBER;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.content.Draft.Conditions;
 import dev.parley.client.network.KeyChanges;
@@ -174,7 +175,7 @@ final class Audiences {
     }
     Audience audience = ofGroup(chat, group, network);
     if (!audience.readers().contains(client.address())) {
-      throw new Malformed("you are no longer in this group");
+      throw new RefusedException(NOT_A_MEMBER, "you are no longer in this group");
     }
     Map<Address, Identity.Version> own = versions(List.of(client.address()));
     return new Destination(
@@ -208,7 +209,7 @@ final class Audiences {
     if (changes.isOut(peer) && !peer.equals(client.address())) {
       String advice =
           changes.newKey(peer).map(it -> ", and has the new key " + it.key()).orElse("");
-      throw new Malformed(peer + " is no longer in the network" + advice);
+      throw new RefusedException(NOT_A_MEMBER, peer + " is no longer in the network" + advice);
     }
   }
 

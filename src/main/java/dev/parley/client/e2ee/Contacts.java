@@ -5,6 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.IdentityBlob;
@@ -127,7 +128,7 @@ final class Contacts {
     Bytes content = out.toBytes();
     try {
       storeOf(chat).update(stored -> stored.equals(content) ? stored : content);
-    } catch (UncheckedIOException | Malformed e) {
+    } catch (UncheckedIOException | Malformed | RefusedException e) {
       // The keys are in memory, and a later run fetches them again.
     }
   }

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.GroupClient.History;
+import dev.parley.client.RefusedException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
@@ -53,7 +54,7 @@ public final class GroupCache {
   void write(Hash chat, History history) {
     try {
       store.child(chat.toHex()).update(old -> Bytes.of(encode(history)));
-    } catch (UncheckedIOException | Malformed e) {
+    } catch (UncheckedIOException | Malformed | RefusedException e) {
       // A full disk must not keep the user from chatting.
     }
   }

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
+import dev.parley.client.RefusedException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.io.UncheckedIOException;
@@ -55,7 +56,7 @@ final class Keyrings {
       if (!unsaved.containsKey(chat)) {
         return save(chat, change);
       }
-    } catch (UncheckedIOException | Malformed e) {
+    } catch (UncheckedIOException | Malformed | RefusedException e) {
       failed(chat, e);
     }
     Keyring copy = KeyringCodec.read(chat, KeyringCodec.write(get(chat)));

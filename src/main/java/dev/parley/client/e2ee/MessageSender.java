@@ -1,6 +1,8 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
@@ -8,6 +10,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
@@ -155,7 +158,7 @@ final class MessageSender {
 
     private Receipt postAgain(Audiences.Destination to) {
       if (!exchange.isOwnDialog(to.to()) && !to.audience().fits(key)) {
-        throw new Malformed("the readers have changed");
+        throw new RefusedException(CONFLICT, "the readers have changed");
       }
       return await(client.sendAgain(lost, to.to(), sealed, delivery.concern(), to.conditions()));
     }
@@ -203,7 +206,8 @@ final class MessageSender {
       Keyring ring, Audience audience, boolean isShared, long keptMs) {
     int readers = audience.readers().size();
     if (readers > EncryptedClient.MAX_READERS) {
-      throw new Malformed(
+      throw new RefusedException(
+          GROUP_FULL,
           "this group has "
               + readers
               + " members, and messages can be encrypted for at most "

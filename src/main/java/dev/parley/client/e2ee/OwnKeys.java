@@ -1,11 +1,13 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.crypto.Mnemonic;
@@ -229,7 +231,8 @@ public final class OwnKeys {
 
   private static IdentityBlob editable(Bytes blob, KeyStatus status) {
     if (status instanceof KeyStatus.Unknown && blob.isEmpty()) {
-      throw new IllegalStateException(
+      throw new RefusedException(
+          NODE_SYNCING,
           "the node is still fetching records, and your identity may be among them; try again later");
     }
     return IdentityBlob.parse(blob)

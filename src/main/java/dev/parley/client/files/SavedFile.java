@@ -1,9 +1,12 @@
 package dev.parley.client.files;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.LIMIT_EXCEEDED;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.parley.base.Malformed;
+import dev.parley.client.RefusedException;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.PieceReader.Chunk;
@@ -74,7 +77,7 @@ final class SavedFile {
   /** The copy that an earlier attempt has completed. */
   private Optional<Path> findWhole() throws IOException {
     if (!Files.isDirectory(directory)) {
-      throw new Malformed("there is no directory " + directory);
+      throw new RefusedException(NOT_FOUND, "there is no directory " + directory);
     }
     for (int copy = 1; copy <= MAX_COPIES && Files.exists(name(copy), NOFOLLOW_LINKS); copy++) {
       if (isWhole(name(copy))) {
@@ -108,7 +111,7 @@ final class SavedFile {
       }
     }
     if (channel == null) {
-      throw new Malformed(file.title() + " is being saved there already");
+      throw new RefusedException(CONFLICT, file.title() + " is being saved there already");
     }
     long valid = validBytes(channel);
     channel.truncate(valid);
@@ -124,7 +127,7 @@ final class SavedFile {
         return opened.get();
       }
     }
-    throw new Malformed("there are too many files called " + partial(1));
+    throw new RefusedException(LIMIT_EXCEEDED, "there are too many files called " + partial(1));
   }
 
   private long validBytes(FileChannel from) throws IOException {
@@ -152,7 +155,7 @@ final class SavedFile {
         // The next number may be free.
       }
     }
-    throw new Malformed("there are too many files called " + name(1));
+    throw new RefusedException(LIMIT_EXCEEDED, "there are too many files called " + name(1));
   }
 
   /** A link, unlike a move, fails if the name is taken, even in a race with another process. */

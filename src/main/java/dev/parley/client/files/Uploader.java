@@ -1,12 +1,13 @@
 package dev.parley.client.files;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.cipher.PieceCipher;
@@ -178,7 +179,8 @@ final class Uploader {
   static void requireUnused(Recipient to, FileUpload file) {
     SealedFile sealed = file.sealed;
     if (file.isSent || sealed != null && !sealed.chat().equals(to)) {
-      throw new Malformed(file.file().title() + " belongs to another message; make a new upload");
+      throw new RefusedException(
+          CONFLICT, file.file().title() + " belongs to another message; make a new upload");
     }
   }
 

@@ -1,10 +1,11 @@
 package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.Change;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.RefusedException;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
 import dev.parley.protocol.Address;
@@ -113,7 +114,8 @@ final class LinkMaker {
 
   private static Network asAdmin(Network network) {
     if (!network.isAdmin()) {
-      throw new Malformed("only an admin of the network can invite people into it");
+      throw new RefusedException(
+          NOT_ALLOWED, "only an admin of the network can invite people into it");
     }
     return network;
   }
@@ -128,7 +130,8 @@ final class LinkMaker {
   NewLink forGroup(Hash group, LinkOptions options) {
     Network network = lists.network().orElse(null);
     if (network != null && lists.listedIds().contains(group)) {
-      throw new Malformed("a listed group has no links: everybody in the network can join it");
+      throw new RefusedException(
+          NOT_ALLOWED, "a listed group has no links: everybody in the network can join it");
     }
     NewLink made = derive(network, Form.GROUP, group, options, Terms.NONE);
     add(group, made, Terms.NONE);

@@ -1,12 +1,17 @@
 package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
+import static dev.parley.client.RefusedException.Reason.LIMIT_EXCEEDED;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
+import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
@@ -68,14 +73,16 @@ final class ListedGroupCalls {
     }
   }
 
-  private static Malformed explained(ApiException refusal) {
-    return new Malformed(
-        switch (String.valueOf(refusal.problem().getValue("reason"))) {
-          case "removed" ->
-              "you were removed from this group: only one of its admins can add you again";
-          case "group_full" -> "this group is full";
-          default -> "this group lets nobody in right now: try again later";
-        });
+  private static RefusedException explained(ApiException refusal) {
+    return switch (String.valueOf(refusal.problem().getValue("reason"))) {
+      case "removed" ->
+          new RefusedException(
+              NOT_ALLOWED,
+              "you were removed from this group: only one of its admins can add you again");
+      case "group_full" -> new RefusedException(GROUP_FULL, "this group is full");
+      default ->
+          new RefusedException(NOT_ALLOWED, "this group lets nobody in right now: try again later");
+    };
   }
 
   /** A group that refuses the user stays due, and keeps the user out of no other. */
@@ -94,7 +101,7 @@ final class ListedGroupCalls {
     try {
       join(group);
       return true;
-    } catch (ApiException | Malformed e) {
+    } catch (ApiException | RefusedException | Malformed e) {
       if (Retries.isTemporary(e)) {
         throw e;
       }
@@ -108,7 +115,7 @@ final class ListedGroupCalls {
     requireAdmin(network);
     List<GroupListing> all = lists.listedGroups();
     if (all.stream().noneMatch(one -> one.chat().equals(group))) {
-      throw new Malformed("there is no such listed group");
+      throw new RefusedException(NOT_FOUND, "there is no such listed group");
     }
     List<Hash> ids = new ArrayList<>(forEveryone(all));
     ids.remove(group);
@@ -129,13 +136,15 @@ final class ListedGroupCalls {
 
   private static void requireAdmin(Network network) {
     if (!network.isAdmin()) {
-      throw new Malformed("only an admin of the network can choose the groups for everyone");
+      throw new RefusedException(
+          NOT_ALLOWED, "only an admin of the network can choose the groups for everyone");
     }
   }
 
   private static void requireRoom(List<Hash> others) {
     if (others.size() >= MAX_FOR_EVERYONE) {
-      throw new Malformed("at most " + MAX_FOR_EVERYONE + " groups can be for everyone");
+      throw new RefusedException(
+          LIMIT_EXCEEDED, "at most " + MAX_FOR_EVERYONE + " groups can be for everyone");
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
@@ -11,6 +12,7 @@ import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
+import dev.parley.client.RefusedException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -192,7 +194,7 @@ public final class NetworkClient {
     return send(
         network -> {
           if (!network.waiting().contains(address)) {
-            throw new Malformed(address + " does not wait for approval");
+            throw new RefusedException(NOT_FOUND, address + " does not wait for approval");
           }
           return Change.add(address, Role.MEMBER);
         });
@@ -218,7 +220,7 @@ public final class NetworkClient {
   /**
    * Joins a listed group, and accepts it.
    *
-   * @return fails with {@link Malformed} if the user is banned, or the group is full
+   * @return fails with {@link RefusedException} if the user is banned, or the group is full
    */
   public Future<Void> joinListed(Hash group) {
     return procedures.run(() -> listed.join(group));

@@ -1,14 +1,17 @@
 package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
+import dev.parley.client.RefusedException;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Grant;
@@ -160,7 +163,8 @@ final class Removal {
   /** Removes the target and all keys that have followed it, and makes a link for its owner. */
   NewLink replace() {
     if (target.equals(network.root()) || isSelf()) {
-      throw new Malformed("neither your own key nor the root key can be replaced by a link");
+      throw new RefusedException(
+          NOT_ALLOWED, "neither your own key nor the root key can be replaced by a link");
     }
     KeyChanges changes = lockOut();
     // Otherwise whoever finds an earlier link would come in too, perhaps as an admin.
@@ -180,7 +184,7 @@ final class Removal {
       if (keys.isEmpty()) {
         return changes;
       } else if (round == ROUNDS) {
-        throw new Malformed(keys.get(0) + " is still in the network: try again");
+        throw new RefusedException(CONFLICT, keys.get(0) + " is still in the network: try again");
       }
       keys.forEach(this::removeIfIn);
     }
@@ -188,7 +192,7 @@ final class Removal {
 
   private List<Address> listedKeys(KeyChanges changes) {
     if (!changes.wasIn(target)) {
-      throw new Malformed(target + " has never been in this network");
+      throw new RefusedException(NOT_FOUND, target + " has never been in this network");
     }
     return withFollowers(List.of(target), changes).filter(changes::isListed).toList();
   }

@@ -1,6 +1,9 @@
 package dev.parley.client.store;
 
+import static dev.parley.client.RefusedException.Reason.LIMIT_EXCEEDED;
+
 import dev.parley.base.Malformed;
+import dev.parley.client.RefusedException;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +103,8 @@ final class Folder {
       database.update("DELETE FROM documents WHERE id = ?", id);
       return;
     } else if (content.length() > MAX_DOCUMENT_BYTES) {
-      throw new Malformed("a part of " + database + " would be too large, and was not changed");
+      throw new RefusedException(
+          LIMIT_EXCEEDED, "a part of " + database + " would be too large, and was not changed");
     }
     database.update(
         "REPLACE INTO documents VALUES (?, ?, ?)",

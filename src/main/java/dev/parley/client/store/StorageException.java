@@ -1,11 +1,13 @@
 package dev.parley.client.store;
 
-import dev.parley.base.Internal;
+import dev.parley.base.Stable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.jspecify.annotations.NullMarked;
 
 /** The device's database cannot be read or written. The message says why, and what to do. */
-@Internal
+@Stable
+@NullMarked
 public final class StorageException extends UncheckedIOException {
 
   private static final long serialVersionUID = 1;

@@ -4,11 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
@@ -130,7 +130,8 @@ class ApplicationTest {
     JoinLink link = await(admin.invite(group, 5, Duration.ofDays(1)));
 
     assertThat(await(early.join(link))).contains(new Recipient.Group(group));
-    assertThatThrownBy(() -> await(early.revoke(group, link))).hasCauseInstanceOf(Malformed.class);
+    assertThatThrownBy(() -> await(early.revoke(group, link)))
+        .hasCauseInstanceOf(RefusedException.class);
     await(admin.revoke(group, link));
 
     assertThatThrownBy(() -> await(late.join(link))).hasCauseInstanceOf(LinkRefusedException.class);

@@ -8,6 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.SteeredHttp;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
@@ -390,7 +391,10 @@ final class SteeredDevice implements Outbox.Listener {
   }
 
   private static Future<Receipt> gone(Throwable failure) {
-    return Future.failedFuture(failure instanceof Malformed ? new NotOffered() : failure);
+    return Future.failedFuture(
+        failure instanceof RefusedException || failure instanceof Malformed
+            ? new NotOffered()
+            : failure);
   }
 
   /** The chat or the message is gone. */
