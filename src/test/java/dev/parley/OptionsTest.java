@@ -2,9 +2,7 @@ package dev.parley;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ClientOptions;
 import dev.parley.client.network.LinkOptions;
-import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -57,7 +55,6 @@ class OptionsTest {
                 .withSignaling(SignalingServerOptions.DEFAULT)
                 .withL2ps(L2psServerOptions.DEFAULT),
             MailOptions.at(path, StoreOptions.at(path), null),
-            ClientOptions.of(URI.create("http://localhost:1"), SigningKey.random()),
             DemosOptions.of(URI.create("ws://localhost:1")),
             HostOptions.of(PrivateKey.generate(KeyType.ED25519, new Random(1))),
             DirectOptions.DEFAULT,

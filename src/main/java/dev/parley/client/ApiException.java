@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -64,13 +63,11 @@ public final class ApiException extends RuntimeException {
   }
 
   /** Whether a failure is an error response with this code. */
-  @Internal
   public static boolean hasCode(Throwable failure, String code) {
     return failure instanceof ApiException refusal && refusal.code.equals(code);
   }
 
   /** Whether a node refuses the user because no admin has approved the user yet. */
-  @Internal
   public static boolean isWaiting(Throwable failure) {
     return failure instanceof ApiException refusal && isWaiting(refusal.code, refusal.problem);
   }
@@ -82,13 +79,11 @@ public final class ApiException extends RuntimeException {
   }
 
   /** Whether the user has done this too often today, so that a retry is of no use. */
-  @Internal
   public boolean isDailyLimit() {
     return code.equals("rate_limited") && "daily_limit".equals(problem().getValue("reason"));
   }
 
   /** Whether the node would refuse the request again, also later and with a new signature. */
-  @Internal
   public boolean isFinal() {
     boolean mayPass = status == 408 || status == 429 || code.equals("stale_timestamp");
     return status / 100 == 4 && !code.isEmpty() && !mayPass;
@@ -113,7 +108,6 @@ public final class ApiException extends RuntimeException {
   }
 
   /** The body of the response: some codes have further fields. */
-  @Internal
   public JsonObject problem() {
     return problem == null ? new JsonObject() : problem;
   }

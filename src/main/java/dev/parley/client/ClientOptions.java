@@ -9,34 +9,30 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Options of a {@link ParleyClient}.
- *
- * @param nodes the URLs of one or more nodes, {@code http://host:port} or {@code
- *     https://host:port}. The client uses the first, and moves on to the next when a node fails.
- * @param key the user's key, which signs all requests
- * @param signatureVersion 1 or 2, see {@link SigningString}
- * @param connectTimeout limit for opening a connection
- * @param requestTimeout limit from the request to the end of its response. Several nodes share it.
- * @param clock gives the signed times
- * @param maxClockCorrection the limit for correcting the signed time by the node's clock, after a
- *     node has refused it. A dishonest node can shift the user's signed times by this much.
- * @param retry for how long a request is repeated; see {@link #withRetry}
- */
+/** Options of a {@link ParleyClient}. */
 @Stable
 @NullMarked
-public record ClientOptions(
-    List<URI> nodes,
-    SigningKey key,
-    int signatureVersion,
-    Duration connectTimeout,
-    Duration requestTimeout,
-    InstantSource clock,
-    Duration maxClockCorrection,
-    Duration retry) {
+public final class ClientOptions {
 
-  public ClientOptions {
-    nodes = List.copyOf(nodes);
+  private final List<URI> nodes;
+  private final SigningKey key;
+  private final int signatureVersion;
+  private final Duration connectTimeout;
+  private final Duration requestTimeout;
+  private final InstantSource clock;
+  private final Duration maxClockCorrection;
+  private final Duration retry;
+
+  private ClientOptions(
+      List<URI> nodes,
+      SigningKey key,
+      int signatureVersion,
+      Duration connectTimeout,
+      Duration requestTimeout,
+      InstantSource clock,
+      Duration maxClockCorrection,
+      Duration retry) {
+    this.nodes = List.copyOf(nodes);
     if (nodes.isEmpty() || nodes.size() > NodeList.MAX_NODES) {
       throw new IllegalArgumentException("a client needs 1 to " + NodeList.MAX_NODES + " nodes");
     }
@@ -45,6 +41,13 @@ public record ClientOptions(
         && signatureVersion != SigningString.PERSONAL_SIGN) {
       throw new IllegalArgumentException("the signature version must be 1 or 2");
     }
+    this.key = key;
+    this.signatureVersion = signatureVersion;
+    this.connectTimeout = connectTimeout;
+    this.requestTimeout = requestTimeout;
+    this.clock = clock;
+    this.maxClockCorrection = maxClockCorrection;
+    this.retry = retry;
   }
 
   /** For a client of one node. */
@@ -152,5 +155,51 @@ public record ClientOptions(
       throw new IllegalArgumentException(
           "the node's address must look like http://host:port or https://host/path, not " + url);
     }
+  }
+
+  /**
+   * The URLs of one or more nodes, {@code http://host:port} or {@code https://host:port}. The
+   * client uses the first, and moves on to the next when a node fails.
+   */
+  public List<URI> nodes() {
+    return nodes;
+  }
+
+  /** The user's key, which signs all requests. */
+  public SigningKey key() {
+    return key;
+  }
+
+  /** The signature version: 1 for plain, 2 for Ethereum's {@code personal_sign}. */
+  public int signatureVersion() {
+    return signatureVersion;
+  }
+
+  /** Limit for opening a connection. */
+  public Duration connectTimeout() {
+    return connectTimeout;
+  }
+
+  /** Limit from the request to the end of its response. Several nodes share it. */
+  public Duration requestTimeout() {
+    return requestTimeout;
+  }
+
+  /** The source of signed times. */
+  public InstantSource clock() {
+    return clock;
+  }
+
+  /**
+   * The limit for correcting the signed time by the node's clock, after a node has refused it. A
+   * dishonest node can shift the user's signed times by this much.
+   */
+  public Duration maxClockCorrection() {
+    return maxClockCorrection;
+  }
+
+  /** For how long a request is repeated; see {@link #withRetry}. */
+  public Duration retry() {
+    return retry;
   }
 }

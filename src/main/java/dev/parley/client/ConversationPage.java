@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
@@ -50,7 +49,7 @@ public record ConversationPage(List<Conversation> conversations, @Nullable Strin
       int unread,
       boolean unreadCapped,
       long readPosition,
-      @Internal @Nullable ReadPosition peerRead) {
+      @Nullable ReadPosition peerRead) {
 
     /** The recipient for a reply. */
     public Recipient recipient() {
@@ -63,7 +62,6 @@ public record ConversationPage(List<Conversation> conversations, @Nullable Strin
     }
 
     /** A copy with another {@link #lastHlc}. */
-    @Internal
     public Conversation withLastHlc(long hlc) {
       return new Conversation(
           chat,
@@ -113,7 +111,7 @@ public record ConversationPage(List<Conversation> conversations, @Nullable Strin
 
     /** What the message says. */
     public Content content() {
-      return Content.of(new Draft(text, type, control));
+      return Content.of(Draft.of(text, type, control));
     }
   }
 

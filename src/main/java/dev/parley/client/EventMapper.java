@@ -1,11 +1,9 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import io.vertx.core.Future;
 import java.util.List;
 
 /** Turns the events of one stream into what a program gets. */
-@Internal
 public interface EventMapper<T> {
 
   /**

@@ -1,10 +1,8 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.protocol.Hlc;
 
 /** Counts the joins and links that a client confirms without asking its user. Thread-safe. */
-@Internal
 public final class JoinBudget {
 
   static final int MAX_JOINS_A_DAY = 200;

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -41,7 +40,7 @@ public sealed interface LiveEvent {
    *
    * @param standing the user's current role in the group; null if the user is not a member
    */
-  record GroupChange(@Nullable String cursor, @Internal MemberOp op, @Nullable Role standing)
+  record GroupChange(@Nullable String cursor, MemberOp op, @Nullable Role standing)
       implements LiveEvent {
 
     /** The id of the group, or of the network. */
@@ -71,7 +70,7 @@ public sealed interface LiveEvent {
       implements LiveEvent {}
 
   /** A new identity of the user, or of somebody with whom the user chats. */
-  record NewIdentity(@Nullable String cursor, @Internal Identity identity) implements LiveEvent {
+  record NewIdentity(@Nullable String cursor, Identity identity) implements LiveEvent {
 
     /** Whose name, picture or key may have changed. */
     public Address user() {

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -43,7 +42,7 @@ public record MemberPage(
       Address addedBy,
       @Nullable Address inviter,
       int rank,
-      @Internal @Nullable ReadPosition read) {
+      @Nullable ReadPosition read) {
 
     /** The user who added the member, or who made the link by which the member came. */
     public Address invitedBy() {

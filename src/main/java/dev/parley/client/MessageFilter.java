@@ -5,44 +5,50 @@ import dev.parley.protocol.Address;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Selects messages of a chat.
- *
- * @param limit maximum number of messages, 1 to 500
- * @param after the {@code next} of the previous page, or an hlc in decimal; null for the first page
- * @param fromMs earliest time of the hlc, in Unix milliseconds
- * @param toMs latest time of the hlc; {@link Long#MAX_VALUE} for no limit
- * @param oldestFirst the order; otherwise newest first
- * @param addressee selects the messages that are addressed to this user; null for all others
- */
+/** Selects messages of a chat. */
 @Stable
 @NullMarked
-public record MessageFilter(
-    int limit,
-    @Nullable String after,
-    long fromMs,
-    long toMs,
-    boolean oldestFirst,
-    @Nullable Address addressee) {
+public final class MessageFilter {
 
-  /** Selects messages that are addressed to nobody in particular. */
-  public MessageFilter(
-      int limit, @Nullable String after, long fromMs, long toMs, boolean oldestFirst) {
-    this(limit, after, fromMs, toMs, oldestFirst, null);
+  private final int limit;
+  private final @Nullable String after;
+  private final long fromMs;
+  private final long toMs;
+  private final boolean oldestFirst;
+  private final @Nullable Address addressee;
+
+  private MessageFilter(
+      int limit,
+      @Nullable String after,
+      long fromMs,
+      long toMs,
+      boolean oldestFirst,
+      @Nullable Address addressee) {
+    this.limit = limit;
+    this.after = after;
+    this.fromMs = fromMs;
+    this.toMs = toMs;
+    this.oldestFirst = oldestFirst;
+    this.addressee = addressee;
   }
 
   public static MessageFilter latest(int limit) {
-    return new MessageFilter(limit, null, 0, Long.MAX_VALUE, false);
+    return new MessageFilter(limit, null, 0, Long.MAX_VALUE, false, null);
   }
 
   /** The oldest messages after a cursor, or of the whole chat if it is null. */
   public static MessageFilter since(@Nullable String cursor, int limit) {
-    return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true);
+    return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true, null);
   }
 
   /** The next page, after one whose {@code next} is {@code cursor}. */
   public MessageFilter next(@Nullable String cursor) {
     return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst, addressee);
+  }
+
+  /** Restricts the filter to a range of HLC times, in Unix milliseconds. */
+  public MessageFilter withTimeRange(long fromMs, long toMs) {
+    return new MessageFilter(limit, after, fromMs, toMs, oldestFirst, addressee);
   }
 
   /** The same range of the messages whose {@code to} names this user. */
@@ -65,5 +71,35 @@ public record MessageFilter(
       query.append("&to=").append(addressee);
     }
     return oldestFirst ? query.append("&order=asc").toString() : query.toString();
+  }
+
+  /** Maximum number of messages, 1 to 500. */
+  public int limit() {
+    return limit;
+  }
+
+  /** The {@code next} of the previous page, or an hlc in decimal; null for the first page. */
+  public @Nullable String after() {
+    return after;
+  }
+
+  /** Earliest time of the hlc, in Unix milliseconds. */
+  public long fromMs() {
+    return fromMs;
+  }
+
+  /** Latest time of the hlc; {@link Long#MAX_VALUE} for no limit. */
+  public long toMs() {
+    return toMs;
+  }
+
+  /** The order; otherwise newest first. */
+  public boolean oldestFirst() {
+    return oldestFirst;
+  }
+
+  /** Selects the messages that are addressed to this user; null for all others. */
+  public @Nullable Address addressee() {
+    return addressee;
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
@@ -23,7 +22,7 @@ public record MessagePage(
     List<Message> messages,
     List<Rejected> rejected,
     @Nullable String next,
-    @Internal @Nullable ReadPosition peerRead) {
+    @Nullable ReadPosition peerRead) {
 
   /**
    * A message that does not verify.

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * The nodes that a client may use: those of its options, and then those that it has learned from
  * them. Thread-safe.
  */
-@Internal
 public final class NodeList {
 
   /** The most nodes that a client is given, and the most that it learns. */

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  *
  * @param <T> the node's answer to an op that it has stored
  */
-@Internal
 public final class OpAttempts<T> {
 
   /** How often an op is signed without learning of further joins. */

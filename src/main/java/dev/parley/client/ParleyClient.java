@@ -6,7 +6,8 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
-import dev.parley.client.content.Draft.Conditions;
+import dev.parley.client.content.Drafts;
+import dev.parley.client.content.SendConditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -150,13 +151,13 @@ public final class ParleyClient {
 
   /** Sends a message. */
   public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
-    return send(to, draft, concern, Conditions.NONE);
+    return send(to, draft, concern, SendConditions.NONE);
   }
 
   /** Sends a message that fails with {@code moved_on} if one of the conditions does not hold. */
   @Internal
   public Future<Receipt> send(
-      Recipient to, Draft draft, WriteConcern concern, Conditions conditions) {
+      Recipient to, Draft draft, WriteConcern concern, SendConditions conditions) {
     return send(to, draft, concern, 0, conditions, signed -> {});
   }
 
@@ -173,7 +174,7 @@ public final class ParleyClient {
       Draft draft,
       WriteConcern concern,
       long replacedTs,
-      Conditions conditions,
+      SendConditions conditions,
       Consumer<Message> onSigned) {
     return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions, onSigned);
   }
@@ -185,7 +186,7 @@ public final class ParleyClient {
       Recipient to,
       Draft draft,
       WriteConcern concern,
-      Conditions conditions) {
+      SendConditions conditions) {
     return send(to, draft, concern, lost::ts, conditions, signed -> {});
   }
 
@@ -194,7 +195,7 @@ public final class ParleyClient {
       Draft draft,
       WriteConcern concern,
       LongSupplier time,
-      Conditions conditions,
+      SendConditions conditions,
       Consumer<Message> onSigned) {
     boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
     JsonObject body = new JsonObject().put("msg_type", draft.type());
@@ -204,7 +205,7 @@ public final class ParleyClient {
     if (!draft.control().isEmpty()) {
       body.put("control", RecordJson.base64(draft.control()));
     }
-    RecordJson.put(body, draft.directive());
+    RecordJson.put(body, Drafts.directive(draft));
     RecordJson.put(body, conditions);
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     return kindOf(to)
@@ -229,11 +230,16 @@ public final class ParleyClient {
   private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
     if (to instanceof Recipient.Peer peer) {
       return Message.dialog(
-          peer.address(), draft.type(), draft.text(), draft.control(), draft.directive(), signed);
+          peer.address(),
+          draft.type(),
+          draft.text(),
+          draft.control(),
+          Drafts.directive(draft),
+          signed);
     }
     Hash chat = ((Recipient.Group) to).chat();
     return Message.group(
-        chat, kind, draft.type(), draft.text(), draft.control(), draft.directive(), signed);
+        chat, kind, draft.type(), draft.text(), draft.control(), Drafts.directive(draft), signed);
   }
 
   /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,7 +23,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Future<String> title = client.procedures().call(() -> titleOf(await(client.groups().ops(chat))));
  * }</pre>
  */
-@Internal
 public final class Procedures {
 
   /** How many calls of a program run at the same time. Further ones wait for their turn. */

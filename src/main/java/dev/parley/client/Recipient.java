@@ -1,13 +1,12 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,8 +58,7 @@ public sealed interface Recipient {
   Hash chat(Address self);
 
   /** The chat of a message, as one of its readers or its author names it. */
-  @Internal
-  static Recipient of(Message message, Address self) {
+  static Recipient of(SignedMessage message, Address self) {
     if (message.kind() != ChatKind.DM) {
       return new Group(message.chat());
     }

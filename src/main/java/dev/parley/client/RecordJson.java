@@ -3,7 +3,7 @@ package dev.parley.client;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.client.content.Draft;
+import dev.parley.client.content.SendConditions;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -281,7 +281,7 @@ public final class RecordJson {
   }
 
   /** Adds the conditions of a message to the body of its request. */
-  static void put(JsonObject body, Draft.Conditions conditions) {
+  static void put(JsonObject body, SendConditions conditions) {
     JsonObject json = new JsonObject();
     if (conditions.opsCursor() != null) {
       json.put("ops", conditions.opsCursor());

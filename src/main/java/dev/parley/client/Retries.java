@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -9,7 +8,6 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** Repeats one request with backoff; see {@link ClientOptions#withRetry}. */
-@Internal
 public final class Retries {
 
   /**

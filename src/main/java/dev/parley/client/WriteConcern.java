@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,8 +23,7 @@ public enum WriteConcern {
     this.query = query;
   }
 
-  /** What follows the path of a write. */
-  @Internal
+  /** The query string that requests this concern in the HTTP API; may be empty. */
   public String query() {
     return query;
   }

@@ -1,6 +1,5 @@
 package dev.parley.crypto;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,7 +10,6 @@ public final class InvalidKey extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  @Internal
   public InvalidKey(String message) {
     super(message);
   }

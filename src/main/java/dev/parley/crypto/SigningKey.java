@@ -1,6 +1,5 @@
 package dev.parley.crypto;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
@@ -51,10 +50,8 @@ public final class SigningKey {
   /**
    * Signs a text deterministically.
    *
-   * @param version {@link dev.parley.protocol.SigningString#PLAIN} or {@link
-   *     dev.parley.protocol.SigningString#PERSONAL_SIGN}
+   * @param version 1 for a plain signature, 2 for Ethereum's {@code personal_sign}
    */
-  @Internal
   public Signature sign(int version, byte[] text) {
     return Signature.of(curve.signRecoverable(TextDigest.of(version, text), privateKey));
   }

@@ -1,6 +1,5 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Arrays;
@@ -70,7 +69,6 @@ public class Bytes implements Comparable<Bytes> {
   }
 
   /** The bytes without copying, for hot paths. The caller must not change them. */
-  @Internal
   public final byte[] view() {
     return value;
   }

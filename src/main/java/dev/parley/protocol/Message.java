@@ -1,8 +1,6 @@
 package dev.parley.protocol;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,9 +8,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A message in a chat. Nodes don't interpret its content. */
-@Stable
 @NullMarked
-public final class Message implements SignedRecord {
+public final class Message implements SignedRecord, SignedMessage {
 
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
@@ -53,13 +50,11 @@ public final class Message implements SignedRecord {
   }
 
   /** A message to one user. */
-  @Internal
   public static Message dialog(Address peer, int type, String text, Bytes control, Signed signed) {
     return dialog(peer, type, text, control, Directive.NONE, signed);
   }
 
   /** The same with a directive. */
-  @Internal
   public static Message dialog(
       Address peer, int type, String text, Bytes control, Directive directive, Signed signed) {
     Hash chat = Ids.dmChat(signed.author(), peer);
@@ -68,14 +63,12 @@ public final class Message implements SignedRecord {
   }
 
   /** A message to a group or channel. */
-  @Internal
   public static Message group(
       Hash chat, ChatKind kind, int type, String text, Bytes control, Signed signed) {
     return group(chat, kind, type, text, control, Directive.NONE, signed);
   }
 
   /** The same with a directive. */
-  @Internal
   public static Message group(
       Hash chat,
       ChatKind kind,
@@ -88,7 +81,6 @@ public final class Message implements SignedRecord {
   }
 
   /** Creates and checks a message of any kind. {@code text} is UTF-8 and isn't copied. */
-  @Internal
   public static Message checked(
       Hash chat,
       ChatKind kind,
@@ -104,7 +96,6 @@ public final class Message implements SignedRecord {
   }
 
   /** Rebuilds a message that was checked before it was stored, and hashes it for its id. */
-  @Internal
   public static Message trusted(
       Hash chat,
       ChatKind kind,
@@ -120,7 +111,6 @@ public final class Message implements SignedRecord {
   }
 
   /** The same without hashing it, for a message that is stored under its id. */
-  @Internal
   public static Message stored(
       Hash id,
       Hash chat,
@@ -199,75 +189,72 @@ public final class Message implements SignedRecord {
     return signed.hlc();
   }
 
-  /** When its author signed it, in Unix milliseconds. */
+  @Override
   public long ts() {
     return signed.originTs();
   }
 
+  @Override
   public Hash chat() {
     return chat;
   }
 
+  @Override
   public ChatKind kind() {
     return kind;
   }
 
-  /** The other user of a dialog; null for groups and channels. */
+  @Override
   public @Nullable Address peer() {
     return peer;
   }
 
+  @Override
   public int type() {
     return type;
   }
 
+  @Override
   public String text() {
     return new String(text, StandardCharsets.UTF_8);
   }
 
   /** The text as UTF-8; the caller must not change it. */
-  @Internal
   public byte[] textUtf8() {
     return text;
   }
 
-  /** Opaque bytes, empty if absent. */
+  @Override
   public Bytes control() {
     return control;
   }
 
   /** How nodes treat the message; {@link Directive#NONE} for most. */
-  @Internal
   public Directive directive() {
     return directive;
   }
 
   @Override
-  @Internal
   public boolean isAtLeastAsNewAs(SignedRecord other) {
     return true; // The key is a hash of the content.
   }
 
   @Override
-  @Internal
   public int contentBytes() {
     return text.length + control.length() + directive.encodedLength();
   }
 
   @Override
-  @Internal
   public Domain domain() {
     return Domain.MESSAGES;
   }
 
   @Override
-  @Internal
   public Signed signed() {
     return signed;
   }
 
   @Override
-  @Internal
   public Hash digest() {
     if (digest == null) {
       digest = digest(chat, kind, peer, type, text, control, directive);
@@ -282,7 +269,6 @@ public final class Message implements SignedRecord {
   }
 
   @Override
-  @Internal
   public Message stamped(long hlc) {
     return new Message(
         chat, kind, peer, type, text, control, directive, signed.withHlc(hlc), digest, id);

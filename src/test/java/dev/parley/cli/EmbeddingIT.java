@@ -8,6 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
@@ -146,7 +147,8 @@ class EmbeddingIT {
               // The bot misses what is sent before it listens.
               await(alice.send(bot, "hello"));
               return await(alice.messages(bot, MessageFilter.latest(50))).page().messages().stream()
-                  .filter(message -> message.protection() instanceof Protection.Encrypted)
+                  .filter(
+                      message -> ChatMessages.protection(message) instanceof Protection.Encrypted)
                   .anyMatch(message -> message.text().equals("You said: hello"));
             });
     assertThat(program.errors()).doesNotContain("Exception", "Error", "ERROR");

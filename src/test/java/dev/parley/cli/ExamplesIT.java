@@ -10,6 +10,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.store.ChatStorage;
@@ -99,7 +100,7 @@ class ExamplesIT {
                     .page()
                     .messages()
                     .stream()
-                    .filter(read -> read.protection() instanceof Protection.Encrypted)
+                    .filter(read -> ChatMessages.protection(read) instanceof Protection.Encrypted)
                     .filter(read -> read.text().equals("You said: psst") && !read.own())
                     .anyMatch(read -> read.quote().text().equals("psst"));
               });

@@ -115,7 +115,7 @@ class ParleyClientTest {
   @Test
   void text_and_control_travel_together() {
     Bytes control = Bytes.of(new byte[] {42});
-    await(alice.send(to(bob), new Draft("both", 3, control), WriteConcern.ACCEPTED));
+    await(alice.send(to(bob), Draft.of("both", 3, control), WriteConcern.ACCEPTED));
 
     Message message = await(bob.messages(to(alice), MessageFilter.latest(1))).messages().get(0);
     assertThat(message.text()).isEqualTo("both");

@@ -203,7 +203,7 @@ class ClusterTest {
         await(
             alice.send(
                 to(bob),
-                new Draft("Ünïcödé 👋", 0, Bytes.of(new byte[] {0, 1, 2})),
+                Draft.of("Ünïcödé 👋", 0, Bytes.of(new byte[] {0, 1, 2})),
                 WriteConcern.COMMITTED));
 
     assertThat(receipt.status()).isEqualTo("committed");

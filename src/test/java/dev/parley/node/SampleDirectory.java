@@ -8,6 +8,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;
@@ -135,7 +136,11 @@ final class SampleDirectory {
     directives.put("until", Directive.until(System.currentTimeMillis() + Hlc.DAY_MS));
     directives.forEach(
         (text, directive) ->
-            await(dan.send(self, Draft.text(text).with(directive), WriteConcern.COMMITTED)));
+            await(
+                dan.send(
+                    self,
+                    Drafts.withDirective(Draft.text(text), directive),
+                    WriteConcern.COMMITTED)));
     MemberOp channel =
         new Author(DAN, SigningString.PLAIN, network.first().peerId())
             .record(

@@ -10,6 +10,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.bus.MembersPage;
@@ -276,7 +277,7 @@ public final class TestNetwork implements AutoCloseable {
 
   /** A link of the root key to the network. */
   public JoinLink link(Terms terms) {
-    JoinLink link = JoinLink.random(url(first()), JoinLink.Form.NETWORK, id, new SecureRandom());
+    JoinLink link = JoinLinks.random(url(first()), JoinLink.Form.NETWORK, id, new SecureRandom());
     byRoot(OpType.ADD, link.key().address(), Role.INVITATION, terms);
     return link;
   }

@@ -5,10 +5,8 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
-import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.Outbox;
-import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
@@ -126,16 +124,17 @@ final class SendQueue implements Outbox.Listener {
     Text text = job.text();
     Hash target = idOf(job.target());
     return switch (job.kind()) {
-      case EDIT -> new Content.Edit(target, text.words(), text.markup());
-      case REACTION -> new Content.Reaction(target, text.words());
+      case EDIT -> Content.Edit.of(target, text.words(), text.markup());
+      case REACTION -> Content.Reaction.of(target, text.words());
       case DELETE -> new Content.Delete(List.of(target));
       case MESSAGE -> {
-        Outgoing message =
+        Content.Text message =
             job.poll() != null
-                ? Outgoing.of(job.poll())
-                : new Outgoing(text.words(), null, files, WriteConcern.COMMITTED)
+                ? Content.Text.of(job.poll())
+                : Content.Text.of(text.words())
+                    .withFiles(files.stream().map(FileUpload::file).toList())
                     .withMarkup(text.markup());
-        yield message.withReplyTo(job.target() == 0 ? null : target).content();
+        yield message.withReplyTo(job.target() == 0 ? null : target);
       }
     };
   }

@@ -5,6 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.Names;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Content;
@@ -169,7 +170,7 @@ final class TelegramJson {
 
   private static boolean isText(ChatMessage message) {
     return message.content() instanceof Content.Text
-        && message.view().state() == MessageView.State.SHOWN;
+        && ChatMessages.view(message).state() == MessageView.State.SHOWN;
   }
 
   private JsonObject withQuote(ChatMessage message, int file) {

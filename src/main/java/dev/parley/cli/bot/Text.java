@@ -27,7 +27,7 @@ record Text(String words, boolean markdown) {
   }
 
   Markup markup() {
-    return new Markup(markdown, List.of());
+    return Markup.of(markdown, List.of());
   }
 
   /** As readers see it. */

@@ -7,6 +7,7 @@ import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.RecordJson;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.content.Attachment;
@@ -42,14 +43,14 @@ final class ChatJson {
 
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
-    JsonObject json = RecordJson.message(message.read().message());
+    JsonObject json = RecordJson.message(ChatMessages.read(message).message());
     // A text that was signed again has the id and the place of its first attempt.
     json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
     // A message that 1.0.0-rc.1 restored from an archive has zeros in the place of its signature.
     if (json.getString("sig").matches("0+")) {
       List.of("origin", "sig", "sig_version").forEach(json::remove);
     }
-    return EncryptionFormat.put(putContent(json, message), message.protection());
+    return EncryptionFormat.put(putContent(json, message), ChatMessages.protection(message));
   }
 
   /** Adds what a script would otherwise have to decode from the control. */

@@ -38,7 +38,7 @@ final class EncryptionFormat {
    */
   static RuntimeException advise(RuntimeException failure, String plain) {
     if (failure instanceof MissingKeysException missing) {
-      return new Failure("not sent. " + Notices.of(missing.status()), missing);
+      return new Failure("not sent. " + Notices.of(KeyStatus.of(missing)), missing);
     } else if (failure instanceof NoEncryptionException refused) {
       String advice =
           plain == null ? "" : ". With " + plain + " it is sent so that every node can read it.";

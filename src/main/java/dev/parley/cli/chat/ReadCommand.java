@@ -8,6 +8,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.e2ee.KeyStatus;
@@ -94,7 +95,8 @@ final class ReadCommand extends Command implements Runnable {
 
   /** No other member can help a device that lacks the user's own secret. */
   private void explainOwnKeys(BlockingClient link, ChatPage page) {
-    if (page.all().stream().anyMatch(one -> one.protection() instanceof Protection.Unreadable)
+    if (page.all().stream()
+            .anyMatch(one -> ChatMessages.protection(one) instanceof Protection.Unreadable)
         && link.await(link.encrypted().keys().status()) instanceof KeyStatus.Elsewhere status) {
       err().println(Notices.of(status));
     }

@@ -77,7 +77,10 @@ final class SendCommand extends Command implements Callable<Void> {
               ? null
               : new MessageLookup(link.chat(), recipient).wholeId(reply.get());
       Outgoing message =
-          new Outgoing(words, replyTo, uploads, concern())
+          Outgoing.of(words)
+              .withReplyTo(replyTo)
+              .withFiles(uploads)
+              .withConcern(concern())
               .withMarkup(markup.of(link, recipient, words));
       Sent sent =
           link.await(link.chat().send(recipient, plain.get() ? message.unencrypted() : message));

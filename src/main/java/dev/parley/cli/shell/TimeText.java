@@ -1,6 +1,6 @@
 package dev.parley.cli.shell;
 
-import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -16,7 +16,7 @@ public final class TimeText {
 
   /** The date and the time of day of Unix milliseconds. */
   public static String date(long ms) {
-    return of(DATE, ChatMessage.time(ms));
+    return of(DATE, ChatMessages.time(ms));
   }
 
   public static String date(Instant time) {

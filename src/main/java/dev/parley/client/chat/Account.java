@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Internal;
 import dev.parley.base.SecretFile;
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
@@ -107,7 +106,6 @@ public final class Account {
    *
    * @param decrypt gets the part of the file that never changes, and returns the key in it
    */
-  @Internal
   public static Account unlock(Path keyFile, Function<byte[], SigningKey> decrypt)
       throws IOException {
     byte[] content = SecretFile.read(keyFile, MAX_BYTES);

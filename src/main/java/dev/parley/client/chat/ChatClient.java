@@ -217,7 +217,7 @@ public final class ChatClient {
                 NODE_SYNCING,
                 "the node is still fetching records, and your key may be among them; try again later");
           } else if (!(status instanceof KeyStatus.Ready)) {
-            throw new MissingKeysException(status);
+            throw status.toException();
           }
         });
   }
@@ -264,7 +264,7 @@ public final class ChatClient {
    *     clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
    */
   public Future<Sent> react(Recipient chat, Hash id, String emoji) {
-    return change(chat, () -> new Content.Reaction(id, emoji));
+    return change(chat, () -> Content.Reaction.of(id, emoji));
   }
 
   /**
@@ -284,7 +284,7 @@ public final class ChatClient {
 
   /** Replaces the text of one of the user's messages. Its files, quote and timer stay. */
   public Future<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
-    return change(chat, () -> new Content.Edit(id, text, markup));
+    return change(chat, () -> Content.Edit.of(id, text, markup));
   }
 
   /**
@@ -395,7 +395,7 @@ public final class ChatClient {
         event instanceof LiveEvent.NewIdentity it && it.identity().author().equals(address());
     if ((isOwnIdentity || event instanceof LiveEvent.Ready)
         && await(client.keys().check().otherwiseEmpty()) instanceof KeyStatus.Elsewhere elsewhere) {
-      throw new MissingKeysException(elsewhere);
+      throw elsewhere.toException();
     }
   }
 

@@ -2,7 +2,6 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Recipient;
@@ -37,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 @Stable
 @NullMarked
 public final class ChatMessage implements Comparable<ChatMessage> {
-
-  /** The end of the year 9999. */
-  private static final long LAST_MS = 253_402_300_799_999L;
 
   /**
    * What a device knows beside the message and its changes.
@@ -140,17 +136,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
 
   /** When its author signed it. */
   public Instant time() {
-    return time(posted.ts());
-  }
-
-  /** Converts a time that somebody else has chosen into one that can be formatted. */
-  @Internal
-  public static Instant time(long unixMs) {
-    return Instant.ofEpochMilli(Math.max(0, Math.min(unixMs, LAST_MS)));
+    return ChatMessages.time(posted.ts());
   }
 
   static @Nullable Instant timeOrNull(long unixMs) {
-    return unixMs == 0 ? null : time(unixMs);
+    return unixMs == 0 ? null : ChatMessages.time(unixMs);
   }
 
   /** Its text; empty if it has none. */
@@ -229,12 +219,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
 
   /** Whether it was sent encrypted. Otherwise every node could read it. */
   public boolean isEncrypted() {
-    return !(protection() instanceof Protection.None);
-  }
-
-  @Internal
-  public Protection protection() {
-    return read.protection();
+    return !(read.protection() instanceof Protection.None);
   }
 
   /** Whether people see it. Otherwise it is a control message between clients. */
@@ -245,26 +230,11 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   }
 
   /** Whether it is a text whose key is missing. Show such texts in a row as one line. */
-  @Internal
   public boolean isUndecrypted() {
     return read.lacksKey() && deletedBy() == null;
   }
 
-  /** A warning about its encryption or its delivery. It may be empty. */
-  @Internal
-  public String remark() {
-    if (notes.isUndelivered) {
-      return "not delivered";
-    } else if (protection() instanceof Protection.Unreadable unreadable) {
-      return deletedBy() == null ? unreadable.reason().toString() : "";
-    }
-    return protection() instanceof Protection.None
-        ? "not encrypted"
-        : notes.isLate ? "arrived late" : "";
-  }
-
   /** Whether it is among some pinned messages, and can be read. */
-  @Internal
   public boolean isPinnedBy(List<Hash> pins) {
     return pins.contains(id()) && hasText();
   }
@@ -275,19 +245,16 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   }
 
   /** What the user can do with it. */
-  @Internal
-  public Actions actions() {
+  Actions actions() {
     return Actions.of(posted, view, facts);
   }
 
   /** The message as it was written, without its edits. It has no content if it is deleted. */
-  @Internal
-  public ReadMessage read() {
+  ReadMessage read() {
     return view.state() == MessageView.State.SHOWN ? read : read.withoutContent();
   }
 
-  @Internal
-  public MessageView view() {
+  MessageView view() {
     return view;
   }
 
@@ -301,7 +268,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     if (poll == null) {
       throw new RefusedException(NOT_ALLOWED, "this message is no poll");
     }
-    Content.Vote vote = new Content.Vote(id(), options, poll.hash());
+    Content.Vote vote = Content.Vote.of(id(), options, poll.hash());
     if (!poll.allows(vote.options())) {
       throw new Malformed(
           "choose %s of the %d options"

@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
@@ -27,7 +26,7 @@ public record ChatPage(
     List<ChatMessage> all,
     List<Rejected> rejected,
     @Nullable String next,
-    @Internal @Nullable ReadPosition peerRead,
+    @Nullable ReadPosition peerRead,
     long readPosition,
     boolean hasAllChanges) {
 

@@ -18,6 +18,8 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
+import dev.parley.client.content.SendConditions;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Repeats;
@@ -308,9 +310,9 @@ final class ChatWriter {
     }
     // Nodes keep it for as long as its target, and those who may read that can read it.
     Draft draft =
-        change
-            .toDraft()
-            .with(Directive.until(Math.min(target.view().disappearsAt(), Directive.MAX_UNTIL)));
+        Drafts.withDirective(
+            change.toDraft(),
+            Directive.until(Math.min(target.view().disappearsAt(), Directive.MAX_UNTIL)));
     return post(chat, draft, target.lastOwnChange(), target.posted().isShared(), check);
   }
 
@@ -366,7 +368,8 @@ final class ChatWriter {
     Sent sent = null;
     for (List<Hash> some : Chunks.of(erased, Limits.DIRECTIVE_ENTRIES)) {
       Draft delete =
-          Draft.control(Content.Type.DELETE.number(), Bytes.EMPTY).with(Directive.erases(some));
+          Drafts.withDirective(
+              Draft.control(Content.Type.DELETE.number(), Bytes.EMPTY), Directive.erases(some));
       sent =
           post(
               chat,
@@ -378,7 +381,7 @@ final class ChatWriter {
                           delete,
                           WriteConcern.COMMITTED,
                           0,
-                          Draft.Conditions.NONE,
+                          SendConditions.NONE,
                           check.andThen(onSigned))
                       .map(receipt -> new Sent(receipt, false, false, List.of())));
     }

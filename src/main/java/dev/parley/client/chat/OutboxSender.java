@@ -123,7 +123,11 @@ final class OutboxSender {
     List<FileUpload> files = isSigned ? List.of() : store.openFiles(item);
     // The outbox retries, and frees the thread for other chats in the meantime.
     files.forEach(file -> file.retryFor(Duration.ZERO));
-    Outgoing options = new Outgoing(text.text(), text.replyTo(), files, WriteConcern.COMMITTED);
+    Outgoing options =
+        Outgoing.of(text.text())
+            .withReplyTo(text.replyTo())
+            .withFiles(files)
+            .withConcern(WriteConcern.COMMITTED);
     uploads.put(entry.id(), files);
     try {
       client

@@ -62,7 +62,7 @@ final class OutboxStore {
 
     Entry entry() {
       Draft draft =
-          new Draft(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json));
+          Draft.of(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json));
       return new Entry(id(), chat, Content.of(draft));
     }
 

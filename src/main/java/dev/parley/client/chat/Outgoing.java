@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Attachment;
@@ -12,47 +11,49 @@ import dev.parley.client.conversation.Markdown;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A text to send, with its options.
- *
- * @param text may be empty if there are files
- * @param replyTo the id of the message that it answers, or null
- * @param files at most 32, which readers see as an album
- * @param forwarded whether it is marked as taken from another chat
- * @param isEncrypted false if every node may read it
- * @param poll null unless it is a poll, which has no other text, no files and no markup
- */
+/** A text to send, with its options. */
 @Stable
 @NullMarked
-public record Outgoing(
-    String text,
-    @Nullable Hash replyTo,
-    List<FileUpload> files,
-    Markup markup,
-    boolean forwarded,
-    WriteConcern concern,
-    boolean isEncrypted,
-    @Nullable Poll poll) {
+public final class Outgoing {
 
-  public Outgoing {
-    files = List.copyOf(files);
-  }
+  private final String text;
+  private final @Nullable Hash replyTo;
+  private final List<FileUpload> files;
+  private final Markup markup;
+  private final boolean forwarded;
+  private final WriteConcern concern;
+  private final boolean isEncrypted;
+  private final @Nullable Poll poll;
 
-  public Outgoing(
-      String text, @Nullable Hash replyTo, List<FileUpload> files, WriteConcern concern) {
-    this(text, replyTo, files, Markup.NONE, false, concern, true, null);
+  private Outgoing(
+      String text,
+      @Nullable Hash replyTo,
+      List<FileUpload> files,
+      Markup markup,
+      boolean forwarded,
+      WriteConcern concern,
+      boolean isEncrypted,
+      @Nullable Poll poll) {
+    this.files = List.copyOf(files);
+    this.text = text;
+    this.replyTo = replyTo;
+    this.markup = markup;
+    this.forwarded = forwarded;
+    this.concern = concern;
+    this.isEncrypted = isEncrypted;
+    this.poll = poll;
   }
 
   /** A text that is sent only if it can be encrypted. */
   public static Outgoing of(String text) {
-    return new Outgoing(text, null, List.of(), WriteConcern.ACCEPTED);
+    return new Outgoing(
+        text, null, List.of(), Markup.NONE, false, WriteConcern.ACCEPTED, true, null);
   }
 
   /** A poll or an event. */
@@ -77,7 +78,7 @@ public record Outgoing(
         Markdown.withLabels(text.text(), text.markup(), label),
         null,
         List.of(),
-        new Markup(text.markup().markdown(), List.of()),
+        Markup.of(text.markup().markdown(), List.of()),
         true,
         WriteConcern.COMMITTED,
         true,
@@ -90,7 +91,11 @@ public record Outgoing(
 
   /** Adds a file after those that it has. */
   public Outgoing withFile(FileUpload upload) {
-    List<FileUpload> all = Stream.concat(files.stream(), Stream.of(upload)).toList();
+    return withFiles(Stream.concat(files.stream(), Stream.of(upload)).toList());
+  }
+
+  /** Replaces the files. */
+  public Outgoing withFiles(List<FileUpload> all) {
     return new Outgoing(text, replyTo, all, markup, forwarded, concern, isEncrypted, poll);
   }
 
@@ -107,9 +112,50 @@ public record Outgoing(
     return new Outgoing(text, replyTo, files, markup, forwarded, concern, false, poll);
   }
 
-  @Internal
-  public Content.Text content() {
+  Content.Text content() {
     List<Attachment> attached = files.stream().map(FileUpload::file).toList();
-    return new Content.Text(text, replyTo, attached, markup, forwarded, Duration.ZERO, null, poll);
+    return (poll == null ? Content.Text.of(text) : Content.Text.of(poll))
+        .withReplyTo(replyTo)
+        .withFiles(attached)
+        .withMarkup(markup)
+        .withForwarded(forwarded);
+  }
+
+  /** The text; may be empty if there are files. */
+  public String text() {
+    return text;
+  }
+
+  /** The id of the message that it answers, or null. */
+  public @Nullable Hash replyTo() {
+    return replyTo;
+  }
+
+  /** At most 32 files, which readers see as an album. */
+  public List<FileUpload> files() {
+    return files;
+  }
+
+  public Markup markup() {
+    return markup;
+  }
+
+  /** Whether it is marked as taken from another chat. */
+  public boolean forwarded() {
+    return forwarded;
+  }
+
+  public WriteConcern concern() {
+    return concern;
+  }
+
+  /** False if every node may read it. */
+  public boolean isEncrypted() {
+    return isEncrypted;
+  }
+
+  /** Null unless it is a poll, which has no other text, no files and no markup. */
+  public @Nullable Poll poll() {
+    return poll;
   }
 }

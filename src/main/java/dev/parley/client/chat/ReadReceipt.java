@@ -40,7 +40,7 @@ public record ReadReceipt(Instant time) {
       return Optional.empty();
     }
     if (peerRead.position() == hlc) {
-      return Optional.of(new ReadReceipt(ChatMessage.time(peerRead.ts())));
+      return Optional.of(new ReadReceipt(ChatMessages.time(peerRead.ts())));
     }
     boolean hadExpired = peerRead.ts() - Hlc.physicalMs(hlc) > kept.toMillis();
     return hadExpired ? Optional.empty() : Optional.of(new ReadReceipt(null));

@@ -57,6 +57,6 @@ public final class PaddedContent {
         throw new Malformed("content", "must end with zeros");
       }
     }
-    return new Draft(Utf8.decode(text.view(), 0, text.length(), "text"), type, control);
+    return Draft.of(Utf8.decode(text.view(), 0, text.length(), "text"), type, control);
   }
 }

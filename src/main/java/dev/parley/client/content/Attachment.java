@@ -1,6 +1,5 @@
 package dev.parley.client.content;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.base.Utf8;
@@ -101,7 +100,6 @@ public record Attachment(
   }
 
   /** The files in the control of a message with text. Malformed ones are left out. */
-  @Internal
   public static List<Attachment> in(Bytes control) {
     List<Item> items = Item.all(control);
 
@@ -134,7 +132,6 @@ public record Attachment(
   }
 
   /** The ids of all that the nodes store for it: the file, and its thumbnail. */
-  @Internal
   public Stream<Hash> storedIds() {
 
     return thumbnail == null ? Stream.of(id) : Stream.of(id, thumbnail.id);
@@ -180,7 +177,6 @@ public record Attachment(
   }
 
   /** Encodes this attachment as an item for the control of a message. */
-  @Internal
   public Bytes toControl() {
 
     byte[] end = name.getBytes(StandardCharsets.UTF_8);
@@ -212,7 +208,6 @@ public record Attachment(
   }
 
   /** Sanitizes a name, so that it is safe to display and to use as a file name. */
-  @Internal
   public static String clean(String name) {
     StringBuilder safe = new StringBuilder();
     name.codePoints()
@@ -239,7 +234,6 @@ public record Attachment(
   }
 
   /** A number of bytes, for people: "213 KB", "1.4 MB". */
-  @Internal
   public static String describe(long bytes) {
     if (bytes <= 999_000) {
       return (bytes + 999) / 1_000 + " KB";

@@ -1,20 +1,21 @@
 package dev.parley.client.content;
 
 import dev.parley.base.Emoji;
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What a message says. Each kind of message is a record here, and a row in {@link Type}. */
+/** What a message says. Each kind of message is a class here, and a row in {@link Type}. */
 @Stable
 @NullMarked
 public sealed interface Content {
@@ -45,9 +46,6 @@ public sealed interface Content {
       RESPONSE
     }
 
-    private static final int SEALED = 3;
-    private static final int LAST_RESERVED = 9;
-
     private final int number;
     private final Use use;
 
@@ -68,18 +66,6 @@ public sealed interface Content {
         }
       }
       return UNKNOWN;
-    }
-
-    /** The {@code msg_type} of an encrypted record. It tells only whether a text is inside. */
-    @Internal
-    public static int sealed(int inner) {
-      return inner == TEXT.number ? inner : SEALED;
-    }
-
-    /** Whether a {@code msg_type} is reserved for encryption. */
-    @Internal
-    public static boolean isReserved(int number) {
-      return number > TEXT.number && number <= LAST_RESERVED;
     }
 
     /** The {@code msg_type}; -1 if the type has none of its own. */
@@ -121,7 +107,6 @@ public sealed interface Content {
   }
 
   /** The same change for one other message. Each kind that has {@link #targets} overrides it. */
-  @Internal
   default Content withTarget(Hash other) {
     return this;
   }
@@ -154,48 +139,50 @@ public sealed interface Content {
   }
 
   private static Draft draft(Content content, Bytes control) {
-    return new Draft(content.text(), content.type().number(), control);
+    return Draft.of(content.text(), content.type().number(), control);
   }
 
-  /**
-   * A text, files, or both.
-   *
-   * @param replyTo the id of the message that this one answers, or null
-   * @param files at most {@link Attachment#MAX_FILES}
-   * @param forwarded whether the author took it from another chat
-   * @param timer how long after its signed time it disappears, in whole seconds; zero for never
-   * @param previous null for none
-   * @param poll what its lines say if it is a poll; otherwise null
-   */
-  record Text(
-      String text,
-      @Nullable Hash replyTo,
-      List<Attachment> files,
-      Markup markup,
-      boolean forwarded,
-      Duration timer,
-      @Nullable Previous previous,
-      @Nullable Poll poll)
-      implements Content {
+  /** A text, files, or both. */
+  final class Text implements Content {
 
-    public Text {
+    private final String text;
+    private final @Nullable Hash replyTo;
+    private final List<Attachment> files;
+    private final Markup markup;
+    private final boolean forwarded;
+    private final Duration timer;
+    private final @Nullable Previous previous;
+    private final @Nullable Poll poll;
+
+    private Text(
+        String text,
+        @Nullable Hash replyTo,
+        List<Attachment> files,
+        Markup markup,
+        boolean forwarded,
+        Duration timer,
+        @Nullable Previous previous,
+        @Nullable Poll poll) {
       Timer.check(timer);
       if (files.size() > Attachment.MAX_FILES) {
         throw new Malformed("a message can have at most " + Attachment.MAX_FILES + " files");
       }
-      files = List.copyOf(files);
+      this.files = List.copyOf(files);
       if (poll != null
           && !(text.equals(poll.text()) && files.isEmpty() && markup.equals(Markup.NONE))) {
         throw new Malformed("a poll has no other text, no files and no markup");
       }
-    }
-
-    public Text(String text, @Nullable Hash replyTo, List<Attachment> files) {
-      this(text, replyTo, files, Markup.NONE, false, Duration.ZERO, null, null);
+      this.text = text;
+      this.replyTo = replyTo;
+      this.markup = markup;
+      this.forwarded = forwarded;
+      this.timer = timer;
+      this.previous = previous;
+      this.poll = poll;
     }
 
     public static Text of(String text) {
-      return new Text(text, null, List.of());
+      return new Text(text, null, List.of(), Markup.NONE, false, Duration.ZERO, null, null);
     }
 
     public static Text of(Poll poll) {
@@ -299,6 +286,69 @@ public sealed interface Content {
     public String searchText() {
       return files.stream().map(Attachment::name).reduce(text, (all, name) -> all + ' ' + name);
     }
+
+    @Override
+    public String text() {
+      return text;
+    }
+
+    /** The id of the message that this one answers, or null. */
+    public @Nullable Hash replyTo() {
+      return replyTo;
+    }
+
+    /** At most {@link Attachment#MAX_FILES} files. */
+    public List<Attachment> files() {
+      return files;
+    }
+
+    @Override
+    public Markup markup() {
+      return markup;
+    }
+
+    /** Whether the author took it from another chat. */
+    public boolean forwarded() {
+      return forwarded;
+    }
+
+    /** How long after its signed time it disappears, in whole seconds; zero for never. */
+    public Duration timer() {
+      return timer;
+    }
+
+    /** The author's previous text in the chat; null for none. */
+    public @Nullable Previous previous() {
+      return previous;
+    }
+
+    /** What its lines say if it is a poll; otherwise null. */
+    public @Nullable Poll poll() {
+      return poll;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Text that
+          && text.equals(that.text)
+          && Objects.equals(replyTo, that.replyTo)
+          && files.equals(that.files)
+          && markup.equals(that.markup)
+          && forwarded == that.forwarded
+          && timer.equals(that.timer)
+          && Objects.equals(previous, that.previous)
+          && Objects.equals(poll, that.poll);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(text, replyTo, files, markup, forwarded, timer, previous, poll);
+    }
+
+    @Override
+    public String toString() {
+      return "Text" + Arrays.asList(text, replyTo, files, markup, forwarded, timer, previous, poll);
+    }
   }
 
   /**
@@ -308,17 +358,22 @@ public sealed interface Content {
    */
   record Previous(Hash id, long ts) {}
 
-  /**
-   * The author's reaction to a text. It replaces the author's earlier one.
-   *
-   * @param emoji one emoji, or empty to take the reaction back
-   */
-  record Reaction(Hash target, String emoji) implements Content {
+  /** The author's reaction to a text. It replaces the author's earlier one. */
+  final class Reaction implements Content {
 
-    public Reaction {
+    private final Hash target;
+    private final String emoji;
+
+    private Reaction(Hash target, String emoji) {
       if (!isValid(emoji)) {
         throw new Malformed("emoji", "must be one emoji");
       }
+      this.target = target;
+      this.emoji = emoji;
+    }
+
+    public static Reaction of(Hash target, String emoji) {
+      return new Reaction(target, emoji);
     }
 
     /** Whether a text is one emoji, or empty. */
@@ -362,21 +417,52 @@ public sealed interface Content {
     public String searchText() {
       return "";
     }
+
+    public Hash target() {
+      return target;
+    }
+
+    /** One emoji, or empty to take the reaction back. */
+    public String emoji() {
+      return emoji;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Reaction that
+          && target.equals(that.target)
+          && emoji.equals(that.emoji);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(target, emoji);
+    }
+
+    @Override
+    public String toString() {
+      return "Reaction" + Arrays.asList(target, emoji);
+    }
   }
 
-  /**
-   * The author's vote in a poll. It replaces the author's earlier one.
-   *
-   * @param options the indexes of the chosen options, from 0; none takes the vote back
-   * @param pollHash the {@link Poll#hash} of the poll that the author has seen
-   */
-  record Vote(Hash target, List<Integer> options, Hash pollHash) implements Content {
+  /** The author's vote in a poll. It replaces the author's earlier one. */
+  final class Vote implements Content {
 
-    public Vote {
+    private final Hash target;
+    private final List<Integer> options;
+    private final Hash pollHash;
+
+    private Vote(Hash target, List<Integer> options, Hash pollHash) {
       if (options.stream().anyMatch(option -> option < 0 || option >= Short.SIZE)) {
         throw new Malformed("the poll has no such option");
       }
-      options = options.stream().distinct().sorted().toList();
+      this.options = options.stream().distinct().sorted().toList();
+      this.target = target;
+      this.pollHash = pollHash;
+    }
+
+    public static Vote of(Hash target, List<Integer> options, Hash pollHash) {
+      return new Vote(target, options, pollHash);
     }
 
     private static Optional<Content> parse(Draft fields) {
@@ -403,14 +489,56 @@ public sealed interface Content {
     public List<Hash> targets() {
       return List.of(target);
     }
+
+    public Hash target() {
+      return target;
+    }
+
+    /** The indexes of the chosen options, from 0; none takes the vote back. */
+    public List<Integer> options() {
+      return options;
+    }
+
+    /** The {@link Poll#hash} of the poll that the author has seen. */
+    public Hash pollHash() {
+      return pollHash;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Vote that
+          && target.equals(that.target)
+          && options.equals(that.options)
+          && pollHash.equals(that.pollHash);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(target, options, pollHash);
+    }
+
+    @Override
+    public String toString() {
+      return "Vote" + Arrays.asList(target, options, pollHash);
+    }
   }
 
-  /**
-   * New words for a text of the same author.
-   *
-   * @param target the original text, never an earlier edit
-   */
-  record Edit(Hash target, String text, Markup markup) implements Content {
+  /** New words for a text of the same author. */
+  final class Edit implements Content {
+
+    private final Hash target;
+    private final String text;
+    private final Markup markup;
+
+    private Edit(Hash target, String text, Markup markup) {
+      this.target = target;
+      this.text = text;
+      this.markup = markup;
+    }
+
+    public static Edit of(Hash target, String text, Markup markup) {
+      return new Edit(target, text, markup);
+    }
 
     private static Optional<Content> parse(Draft fields) {
       ContentItems items = new ContentItems(fields.control());
@@ -437,6 +565,39 @@ public sealed interface Content {
     @Override
     public List<Hash> targets() {
       return List.of(target);
+    }
+
+    /** The original text, never an earlier edit. */
+    public Hash target() {
+      return target;
+    }
+
+    @Override
+    public String text() {
+      return text;
+    }
+
+    @Override
+    public Markup markup() {
+      return markup;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Edit that
+          && target.equals(that.target)
+          && text.equals(that.text)
+          && markup.equals(that.markup);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(target, text, markup);
+    }
+
+    @Override
+    public String toString() {
+      return "Edit" + Arrays.asList(target, text, markup);
     }
   }
 
@@ -538,7 +699,7 @@ public sealed interface Content {
 
     @Override
     public Draft toDraft() {
-      return fields.with(Directive.NONE);
+      return Drafts.withDirective(fields, Directive.NONE);
     }
 
     @Override

@@ -88,7 +88,7 @@ final class ContentItems {
 
   Optional<Content.Vote> vote(Hash target) {
     return first(VOTE, VOTE_BYTES)
-        .map(in -> new Content.Vote(target, optionsIn(in.getShort()), hash(in)));
+        .map(in -> Content.Vote.of(target, optionsIn(in.getShort()), hash(in)));
   }
 
   private static List<Integer> optionsIn(short mask) {
@@ -96,7 +96,7 @@ final class ContentItems {
   }
 
   Markup markup(String text) {
-    return new Markup(first(MARKDOWN, 0).isPresent(), mentions(text));
+    return Markup.of(first(MARKDOWN, 0).isPresent(), mentions(text));
   }
 
   /** Drops mentions that are empty, leave the text, cut a character or overlap an earlier one. */

@@ -2,19 +2,17 @@ package dev.parley.client.content;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/**
- * How to show a text.
- *
- * @param markdown whether the text is Markdown
- * @param mentions ordered by their place in the text
- */
+/** How to show a text. */
 @Stable
 @NullMarked
-public record Markup(boolean markdown, List<Mention> mentions) {
+public final class Markup {
 
   /** Further mentions in a message stay plain text. */
   public static final int MAX_MENTIONS = 64;
@@ -22,15 +20,50 @@ public record Markup(boolean markdown, List<Mention> mentions) {
   /** Plain text. */
   public static final Markup NONE = new Markup(false, List.of());
 
-  public Markup {
-    mentions =
+  private final boolean markdown;
+  private final List<Mention> mentions;
+
+  private Markup(boolean markdown, List<Mention> mentions) {
+    this.mentions =
         mentions.isEmpty()
             ? List.of()
             : mentions.stream().sorted(Comparator.comparingInt(Mention::start)).toList();
+    this.markdown = markdown;
+  }
+
+  public static Markup of(boolean markdown, List<Mention> mentions) {
+    return new Markup(markdown, mentions);
   }
 
   /** Whether a mention names this user, or everybody. */
   public boolean mentions(Address user) {
     return mentions.stream().anyMatch(mention -> mention.isAll() || mention.user().equals(user));
+  }
+
+  /** Whether the text is Markdown. */
+  public boolean markdown() {
+    return markdown;
+  }
+
+  /** The mentions, ordered by their position in the text. */
+  public List<Mention> mentions() {
+    return mentions;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Markup that
+        && markdown == that.markdown
+        && mentions.equals(that.mentions);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(markdown, mentions);
+  }
+
+  @Override
+  public String toString() {
+    return "Markup" + Arrays.asList(markdown, mentions);
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client.content;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Blake3;
@@ -11,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,53 +21,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A question with options. It is sent as a {@link Content.Text}, whose lines are the question and
  * the numbered options.
- *
- * @param question like each option, one line of 1 to 600 bytes
- * @param options 2 to 12, as the author wrote them; show the {@link #answers}
- * @param several whether a vote may choose more than one
- * @param event null unless it asks who comes to an event
  */
 @Stable
 @NullMarked
-public record Poll(String question, List<String> options, boolean several, @Nullable Event event) {
+public final class Poll {
 
   public static final int MAX_OPTIONS = 12;
 
   private static final int MAX_LINE_BYTES = 600;
+
   private static final byte[] DOMAIN = "parley/poll/1\0".getBytes(StandardCharsets.US_ASCII);
+
   private static final List<String> EVENT_ANSWERS = List.of("Yes", "Maybe", "No");
 
-  /**
-   * The time of an event.
-   *
-   * @param length whole minutes, up to a year; zero if it has no end
-   */
-  public record Event(Instant start, Duration length) {
+  private final String question;
+  private final List<String> options;
+  private final boolean several;
+  private final @Nullable Event event;
 
-    private static final long MAX_MINUTES = 525_600;
-
-    public Event {
-      if (start.isBefore(Instant.EPOCH)
-          || start.isAfter(Instant.ofEpochMilli(Hlc.MAX_PHYSICAL_MS))) {
-        throw new Malformed("start", "must be in the years 1970 to 6428");
-      }
-      if (!length.equals(Duration.ofMinutes(length.toMinutes())) || !fits(0, length.toMinutes())) {
-        throw new Malformed("length", "must be whole minutes, and at most a year");
-      }
-      start = Instant.ofEpochMilli(start.toEpochMilli());
-    }
-
-    static boolean fits(long startMs, long minutes) {
-      return startMs >= 0
-          && startMs <= Hlc.MAX_PHYSICAL_MS
-          && minutes >= 0
-          && minutes <= MAX_MINUTES;
-    }
-  }
-
-  /** Throws {@link Malformed} if readers would not take it for a poll. */
-  public Poll {
-    options = List.copyOf(options);
+  Poll(String question, List<String> options, boolean several, @Nullable Event event) {
+    this.options = List.copyOf(options);
     if (!fits(question, options)) {
       throw new Malformed(
           "a poll needs a question and 2 to %d options, each one line of at most %d bytes"
@@ -75,9 +49,64 @@ public record Poll(String question, List<String> options, boolean several, @Null
     if (event != null && !mayBeEvent(options, several)) {
       throw new Malformed("an event has three options, of which a vote chooses one");
     }
+    this.question = question;
+    this.several = several;
+    this.event = event;
   }
 
-  /** A poll in which a vote chooses one option. */
+  /** The time of an event. */
+  public static final class Event {
+
+    private static final long MAX_MINUTES = 525_600;
+
+    private final Instant start;
+    private final Duration length;
+
+    Event(Instant start, Duration length) {
+      if (start.isBefore(Instant.EPOCH)
+          || start.isAfter(Instant.ofEpochMilli(Hlc.MAX_PHYSICAL_MS))) {
+        throw new Malformed("start", "must be in the years 1970 to 6428");
+      }
+      if (!length.equals(Duration.ofMinutes(length.toMinutes())) || !fits(0, length.toMinutes())) {
+        throw new Malformed("length", "must be whole minutes, and at most a year");
+      }
+      this.start = Instant.ofEpochMilli(start.toEpochMilli());
+      this.length = length;
+    }
+
+    static boolean fits(long startMs, long minutes) {
+      return startMs >= 0
+          && startMs <= Hlc.MAX_PHYSICAL_MS
+          && minutes >= 0
+          && minutes <= MAX_MINUTES;
+    }
+
+    public Instant start() {
+      return start;
+    }
+
+    /** The duration in whole minutes, up to a year; zero if the event has no end. */
+    public Duration length() {
+      return length;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Event that && start.equals(that.start) && length.equals(that.length);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(start, length);
+    }
+
+    @Override
+    public String toString() {
+      return "Event" + Arrays.asList(start, length);
+    }
+  }
+
+  /** A poll in which a vote chooses one option. Throws {@link Malformed} if it is invalid. */
   public static Poll of(String question, List<String> options) {
     return new Poll(question, options, false, null);
   }
@@ -121,7 +150,6 @@ public record Poll(String question, List<String> options, boolean several, @Null
   }
 
   /** The text of its message. A client that knows no polls shows this. */
-  @Internal
   public String text() {
     StringBuilder text = new StringBuilder(question);
     for (int i = 0; i < options.size(); i++) {
@@ -167,5 +195,44 @@ public record Poll(String question, List<String> options, boolean several, @Null
     return !words.isEmpty()
         && words.indexOf('\n') < 0
         && words.getBytes(StandardCharsets.UTF_8).length <= MAX_LINE_BYTES;
+  }
+
+  /** The question: like each option, one line of 1 to 600 bytes. */
+  public String question() {
+    return question;
+  }
+
+  /** The 2 to 12 options as the author wrote them; show the {@link #answers}. */
+  public List<String> options() {
+    return options;
+  }
+
+  /** Whether a vote may choose more than one. */
+  public boolean several() {
+    return several;
+  }
+
+  /** Null unless it asks who comes to an event. */
+  public @Nullable Event event() {
+    return event;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Poll that
+        && question.equals(that.question)
+        && options.equals(that.options)
+        && several == that.several
+        && Objects.equals(event, that.event);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(question, options, several, event);
+  }
+
+  @Override
+  public String toString() {
+    return "Poll" + Arrays.asList(question, options, several, event);
   }
 }

@@ -117,7 +117,7 @@ public final class Markdown {
         }
       }
     }
-    return content.withText(text.toString()).withMarkup(new Markup(false, mentions));
+    return content.withText(text.toString()).withMarkup(Markup.of(false, mentions));
   }
 
   private static String bullet(Block block) {

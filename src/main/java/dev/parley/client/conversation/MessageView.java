@@ -187,7 +187,7 @@ public record MessageView(
   }
 
   private static Markup validMentions(Markup markup, Posted source, ChatFacts facts) {
-    return new Markup(
+    return Markup.of(
         markup.markdown(),
         markup.mentions().stream().filter(one -> counts(one, source, facts)).toList());
   }

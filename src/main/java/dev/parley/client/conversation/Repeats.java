@@ -2,6 +2,7 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -46,7 +47,8 @@ public final class Repeats {
             .put(text.control().view())
             .put(item)
             .array();
-    return new Draft(text.text(), text.type(), Bytes.of(control), text.directive());
+    return Drafts.withDirective(
+        Draft.of(text.text(), text.type(), Bytes.of(control)), Drafts.directive(text));
   }
 
   /**

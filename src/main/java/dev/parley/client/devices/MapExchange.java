@@ -7,12 +7,10 @@ import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.client.e2ee.KeyStatus;
-import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -88,7 +86,7 @@ final class MapExchange {
 
   private static void requireReady(KeyStatus status) {
     if (!(status instanceof KeyStatus.Ready)) {
-      throw new MissingKeysException(status);
+      throw status.toException();
     }
   }
 
@@ -146,7 +144,7 @@ final class MapExchange {
   /** Returns the newest stamp that it has seen, or 0. */
   private long readFrom(long fromMs) {
     long newest =
-        readPages(new MessageFilter(PAGE, null, Math.max(0, fromMs), Long.MAX_VALUE, false));
+        readPages(MessageFilter.latest(PAGE).withTimeRange(Math.max(0, fromMs), Long.MAX_VALUE));
     if (newest > map.read().state.readTo) {
       map.change(state -> state.readTo = Math.min(newest, Hlc.of(plain.nowMs(), 0)));
     }
@@ -174,7 +172,7 @@ final class MapExchange {
                 record ->
                     record.chat().equals(own)
                         && record.author().equals(plain.address())
-                        && record.type() == Content.Type.sealed(ReadMessage.SHARED_SETTINGS)
+                        && record.type() == ReadMessage.sealedType(ReadMessage.SHARED_SETTINGS)
                         && record.signed().originTs() <= plain.nowMs() + MapEntry.AHEAD_MS)
             .toList();
     if (sealed.isEmpty()) {

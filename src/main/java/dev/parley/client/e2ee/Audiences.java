@@ -9,7 +9,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.UnconfirmedException;
-import dev.parley.client.content.Draft.Conditions;
+import dev.parley.client.content.SendConditions;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -47,11 +47,11 @@ final class Audiences {
    *
    * @param conditions make the node refuse a message if the audience is out of date
    */
-  record Destination(Recipient to, Audience audience, Conditions conditions) {
+  record Destination(Recipient to, Audience audience, SendConditions conditions) {
 
     /** The conditions for a message whose key came with this grant. */
-    Conditions needing(Hash grant) {
-      return new Conditions(
+    SendConditions needing(Hash grant) {
+      return new SendConditions(
           conditions.opsCursor(), conditions.rosterCursor(), conditions.identities(), grant);
     }
   }
@@ -158,7 +158,7 @@ final class Audiences {
   Destination destination(Recipient to) {
     KeyStatus status = await(keys.status());
     if (device.state().presentSecret().isEmpty()) {
-      throw new MissingKeysException(status);
+      throw status.toException();
     }
     Roster network = roster.forWriting();
     return to instanceof Recipient.Peer peer ? dialog(peer, network) : group(to, network);
@@ -179,7 +179,7 @@ final class Audiences {
     }
     Map<Address, Identity.Version> own = versions(List.of(client.address()));
     return new Destination(
-        to, audience, new Conditions(group.history().cursor(), network.cursor(), own, null));
+        to, audience, new SendConditions(group.history().cursor(), network.cursor(), own, null));
   }
 
   private Destination dialog(Recipient.Peer to, Roster network) {
@@ -199,8 +199,8 @@ final class Audiences {
    * The versions are read first: if an identity arrives meanwhile, the node refuses the message.
    */
   private Destination knownDialog(Recipient.Peer to, Roster network) {
-    Conditions conditions =
-        new Conditions(
+    SendConditions conditions =
+        new SendConditions(
             null, network.cursor(), versions(List.of(client.address(), to.address())), null);
     return new Destination(to, ofDialog(to.address(), network), conditions);
   }

@@ -2,7 +2,6 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
@@ -19,6 +18,7 @@ import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.content.SendConditions;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -210,7 +210,7 @@ public final class EncryptedClient {
           }
           Draft content = MessageSender.withEnd(draft, client.nowMs());
           Receipt receipt =
-              await(client.send(to, content, concern, 0, Draft.Conditions.NONE, onSigned));
+              await(client.send(to, content, concern, 0, SendConditions.NONE, onSigned));
           return new Sent(receipt, false, false, List.of());
         });
   }
@@ -340,7 +340,6 @@ public final class EncryptedClient {
   }
 
   /** Decrypts a message that this device has just sent. It blocks, but asks no node. */
-  @Internal
   public ReadMessage openOwn(Message message) {
     return reader.readOwn(message);
   }
@@ -461,7 +460,6 @@ public final class EncryptedClient {
   }
 
   /** Keeps a verified op of a group whose earlier ops the device has. It blocks. */
-  @Internal
   public void keepGroupOp(MemberOp op) {
     groups.add(List.of(op));
   }
@@ -551,7 +549,6 @@ public final class EncryptedClient {
   }
 
   /** The same without a request, for users whose names were just fetched. */
-  @Internal
   public Future<Set<Address>> knownBots(Collection<Address> users) {
     return procedures.call(() -> contacts.knownBots(users));
   }

@@ -124,8 +124,9 @@ final class GrantReader {
       search.newestMs = 0;
     }
     search.unread.push(
-        new MessageFilter(
-            FIRST_PAGE, null, search.newestMs, Long.MAX_VALUE, false, client.address()));
+        MessageFilter.latest(FIRST_PAGE)
+            .withTimeRange(search.newestMs, Long.MAX_VALUE)
+            .addressedTo(client.address()));
     if (search.unread.size() > MAX_UNREAD_RANGES) {
       search.unread.removeLast();
     }
@@ -137,8 +138,10 @@ final class GrantReader {
     search.unread.pop();
     if (page.next() != null) {
       search.unread.push(
-          new MessageFilter(
-              PAGE, page.next(), range.fromMs(), Long.MAX_VALUE, false, client.address()));
+          MessageFilter.latest(PAGE)
+              .next(page.next())
+              .withTimeRange(range.fromMs(), Long.MAX_VALUE)
+              .addressedTo(client.address()));
     }
     for (Message grant : page.messages()) {
       search.newestMs = Math.max(search.newestMs, Hlc.physicalMs(grant.hlc()));

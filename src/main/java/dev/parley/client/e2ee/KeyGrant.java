@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
@@ -47,13 +48,15 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
     boxes.values().forEach(control::sized);
     return boxes.isEmpty()
         ? Optional.empty()
-        : Optional.of(Draft.control(TYPE, control.toBytes()).with(Directive.to(boxes.keySet())));
+        : Optional.of(
+            Drafts.withDirective(
+                Draft.control(TYPE, control.toBytes()), Directive.to(boxes.keySet())));
   }
 
   /** Empty if the message is no grant, is malformed, or its box does not open for this reader. */
   static Optional<KeyGrant> open(
       Hash chat, Address author, Draft message, Address reader, UserSecret secret) {
-    List<Address> readers = message.directive().to();
+    List<Address> readers = Drafts.directive(message).to();
     if (message.type() != TYPE || !readers.contains(reader)) {
       return Optional.empty();
     }

@@ -8,6 +8,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -101,7 +102,7 @@ final class KeyMaker {
     Draft draft = seal(to.audience(), making.key, readers, publicKeys).orElse(null);
     if (draft != null) {
       making.lastGrant = await(client.send(to.to(), draft, concern, to.conditions())).key();
-      making.granted.addAll(draft.directive().to());
+      making.granted.addAll(Drafts.directive(draft).to());
     }
   }
 
@@ -113,7 +114,7 @@ final class KeyMaker {
                 audience.chat(),
                 client.address(),
                 readers.stream().collect(Collectors.toMap(user -> user, publicKeys::get)));
-    List<Address> reached = sealed.map(draft -> draft.directive().to()).orElse(List.of());
+    List<Address> reached = sealed.map(draft -> Drafts.directive(draft).to()).orElse(List.of());
     contacts.markKeyless(readers.stream().filter(user -> !reached.contains(user)).toList());
     return sealed;
   }

@@ -30,4 +30,14 @@ public sealed interface KeyStatus {
 
   /** The node does not have all records yet, so nothing is known. */
   record Unknown() implements KeyStatus {}
+
+  /** Creates the failure of an operation that needs keys while the device has this status. */
+  default MissingKeysException toException() {
+    return new MissingKeysException(this);
+  }
+
+  /** Returns the status that caused a failure. */
+  static KeyStatus of(MissingKeysException failure) {
+    return failure.status();
+  }
 }

@@ -17,6 +17,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
@@ -79,10 +80,10 @@ final class MessageSender {
 
   /** Gives a text with a timer the time at which nodes delete it. */
   static Draft withEnd(Draft draft, long nowMs) {
-    return draft.directive().isNone()
+    return Drafts.directive(draft).isNone()
             && Content.of(draft) instanceof Content.Text text
             && !text.timer().isZero()
-        ? draft.with(Directive.until(nowMs + text.timer().toMillis()))
+        ? Drafts.withDirective(draft, Directive.until(nowMs + text.timer().toMillis()))
         : draft;
   }
 
@@ -113,7 +114,7 @@ final class MessageSender {
     /** A message that is too long fails here, before a key is made for it. */
     private Draft content(Audience audience) {
       Draft draft = withEnd(compose.apply(audience.timer()), client.nowMs());
-      if (!draft.directive().isErasable()) {
+      if (!Drafts.directive(draft).isErasable()) {
         throw new Malformed("directive", "of an encrypted message can only be until");
       }
       PaddedContent.encode(draft);
@@ -127,7 +128,7 @@ final class MessageSender {
         return delivery.isTargetShared() && audience.sharedState() != null;
       }
       return audience.hasHistory()
-          && (type.isChange() ? delivery.isTargetShared() : content.directive().until() == 0);
+          && (type.isChange() ? delivery.isTargetShared() : Drafts.directive(content).until() == 0);
     }
 
     private Receipt post(Audiences.Destination to) {

@@ -1,6 +1,5 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,14 +12,12 @@ public final class MissingKeysException extends RuntimeException {
 
   private final transient KeyStatus status;
 
-  @Internal
-  public MissingKeysException(KeyStatus status) {
+  MissingKeysException(KeyStatus status) {
     super(reason(status));
     this.status = status;
   }
 
-  @Internal
-  public KeyStatus status() {
+  KeyStatus status() {
     return status;
   }
 

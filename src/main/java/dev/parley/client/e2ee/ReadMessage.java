@@ -22,6 +22,19 @@ public record ReadMessage(Message message, Message record, Protection protection
   /** The {@code msg_type} of the messages by which a device asks for keys. */
   public static final int KEY_REQUEST = KeyRequest.TYPE;
 
+  private static final int SEALED = 3;
+  private static final int LAST_RESERVED = 9;
+
+  /** The {@code msg_type} of an encrypted record. It tells only whether a text is inside. */
+  public static int sealedType(int inner) {
+    return inner == Content.Type.TEXT.number() ? inner : SEALED;
+  }
+
+  /** Whether a {@code msg_type} is reserved for encryption. */
+  private static boolean isReserved(int number) {
+    return number > Content.Type.TEXT.number() && number <= LAST_RESERVED;
+  }
+
   /**
    * Whether only devices use it: shared settings, or keys. Neither people nor bots get such a
    * message.
@@ -76,11 +89,11 @@ public record ReadMessage(Message message, Message record, Protection protection
     boolean isReserved =
         type == Content.Type.UNKNOWN
             && protection instanceof Protection.Encrypted
-            && Content.Type.isReserved(message.type());
+            && isReserved(message.type());
     boolean isOfOtherFormat =
         type == Content.Type.UNREADABLE
-            && Content.Type.isReserved(record.type())
-            && Content.Type.sealed(record.type()) != record.type();
+            && isReserved(record.type())
+            && sealedType(record.type()) != record.type();
     boolean isMalformedChange =
         type == Content.Type.UNKNOWN && Content.Type.of(message.type()).isChange();
     boolean isLinking = record.type() == LINKING && record.author().equals(record.peer());

@@ -6,8 +6,8 @@ import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.client.cipher.PaddedContent;
-import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -72,7 +72,8 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
     byte[] salt = new byte[SALT_BYTES];
     SharedRandom.INSTANCE.nextBytes(salt);
     Bytes control = seal(key, chat, author, content, Bytes.of(salt));
-    return new Draft("", Content.Type.sealed(content.type()), control, content.directive());
+    return Drafts.withDirective(
+        Draft.of("", ReadMessage.sealedType(content.type()), control), Drafts.directive(content));
   }
 
   /** Encrypts with a given salt, which must not be used twice. */

@@ -1,6 +1,5 @@
 package dev.parley.client.files;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.content.Attachment;
@@ -193,13 +192,11 @@ public final class FileUpload {
   }
 
   /** Where a later process finds the content; empty if it has no lasting place. */
-  @Internal
   public Optional<Path> path() {
     return Optional.ofNullable(path);
   }
 
   /** Reads the whole content into memory. It blocks. */
-  @Internal
   public byte[] readAll() {
     try {
       return content.readAll();
@@ -229,8 +226,7 @@ public final class FileUpload {
     }
   }
 
-  /** Deletes a temporary copy. It blocks. */
-  @Internal
+  /** Deletes the temporary copy of an upload that will not be sent. This method blocks. */
   public void close() {
     try {
       content.close();

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
 import dev.parley.crypto.Consent;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Grant;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
  * Which keys are out of a network, and who has a new one, computed from the roster's signed ops.
  * The rules are in the documentation of the protocol, under "A lost or stolen key". Immutable.
  */
-@Internal
 public final class KeyChanges {
   public static final KeyChanges NONE = of(List.of());
 

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
@@ -81,7 +80,6 @@ public final class LinkClient {
   }
 
   /** Repeats a join that a node has lost. It leaves the link's group out unless that is wanted. */
-  @Internal
   public Future<LinkPreview> joinAgain(JoinLink link, Predicate<Hash> wantsGroup) {
     return procedures.call(() -> new Joining(client, link).join(Role.MEMBER, wantsGroup));
   }

@@ -8,6 +8,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.RefusedException;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
@@ -93,7 +94,7 @@ final class LinkMaker {
   }
 
   private NewLink withApproval(Network network, long expires, long uses) {
-    JoinLink link = JoinLink.withApproval(publicUrl(network), network.id(), expires);
+    JoinLink link = JoinLinks.withApproval(publicUrl(network), network.id(), expires);
     return new NewLink(link, expires, (int) Math.min(uses, Integer.MAX_VALUE), false, false, true);
   }
 
@@ -170,7 +171,7 @@ final class LinkMaker {
   }
 
   private JoinLink derive(Network network, Form form, Bytes to, long expires) {
-    return JoinLink.derive(publicUrl(network), form, to, client.requests().key(), expires);
+    return JoinLinks.derive(publicUrl(network), form, to, client.requests().key(), expires);
   }
 
   /**
@@ -180,7 +181,7 @@ final class LinkMaker {
    */
   Optional<JoinLink> recover(Network network, Link link) {
     if (link.needsApproval()) {
-      return Optional.of(JoinLink.withApproval(publicUrl(network), link.chat(), link.expires()))
+      return Optional.of(JoinLinks.withApproval(publicUrl(network), link.chat(), link.expires()))
           .filter(candidate -> candidate.key().address().equals(link.address()));
     } else if (!link.maker().equals(client.address())) {
       return Optional.empty();

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +45,10 @@ public final class LinkRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final Reason reason;
-  private final transient @Nullable Inviter inviter;
 
   LinkRefusedException(Reason reason, @Nullable Inviter inviter) {
     super(reason.text.formatted(inviter != null ? inviter : unnamed(reason)));
     this.reason = reason;
-    this.inviter = inviter;
   }
 
   private static String unnamed(Reason reason) {
@@ -60,11 +57,5 @@ public final class LinkRefusedException extends RuntimeException {
 
   public Reason reason() {
     return reason;
-  }
-
-  /** Who made the link; null if that is not known. */
-  @Internal
-  public @Nullable Inviter inviter() {
-    return inviter;
   }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Internal;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClient;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 
 /** The user's groups and channels, as the node lists them. */
-@Internal
 public final class OwnGroups {
 
   private final ParleyClient client;

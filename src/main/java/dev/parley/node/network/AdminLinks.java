@@ -2,6 +2,7 @@ package dev.parley.node.network;
 
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.node.FailureText;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
@@ -145,7 +146,7 @@ final class AdminLinks {
   }
 
   private Future<Void> create(OpWriter root, URI url) {
-    JoinLink created = JoinLink.random(url, JoinLink.Form.NETWORK, network, new SecureRandom());
+    JoinLink created = JoinLinks.random(url, JoinLink.Form.NETWORK, network, new SecureRandom());
     Terms terms =
         Terms.NONE
             .with(Term.EXPIRES, node.clock().millis() + LIFETIME.toMillis())

@@ -3,7 +3,7 @@ package dev.parley.cli.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import java.time.Instant;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ChatFormatTest {
   @Test
   void a_time_out_of_range_is_clamped_to_the_last_year() {
     assertThat(
-            TimeText.localTime(ChatMessage.time(Long.MAX_VALUE), TimeZone.getTimeZone("UTC"))
+            TimeText.localTime(ChatMessages.time(Long.MAX_VALUE), TimeZone.getTimeZone("UTC"))
                 .getYear())
         .isEqualTo(9999);
   }

@@ -12,7 +12,8 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
-import dev.parley.client.content.Draft.Conditions;
+import dev.parley.client.content.Drafts;
+import dev.parley.client.content.SendConditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.GroupOpsPage;
@@ -75,11 +76,11 @@ class DeletedTextsTest {
     network.addNode("second");
     send(Draft.text("stays"));
     Hash deleted = send(Draft.text("deleted"));
-    send(Draft.text("disappears").with(Directive.until(clock.millis() + 1_000)));
+    send(Drafts.withDirective(Draft.text("disappears"), Directive.until(clock.millis() + 1_000)));
     network.converged();
     network.stop("second");
 
-    send(Draft.control(13, Bytes.EMPTY).with(Directive.erases(List.of(deleted))));
+    send(Drafts.withDirective(Draft.control(13, Bytes.EMPTY), Directive.erases(List.of(deleted))));
     assertThat(export("second")).contains("deleted");
     network.start("second");
     network.converged();
@@ -92,8 +93,9 @@ class DeletedTextsTest {
   @Test
   void a_grant_is_refused_after_a_change_of_the_roster() {
     Draft grant =
-        Draft.control(17, Bytes.of(new byte[] {1})).with(Directive.to(List.of(bensAddress)));
-    Conditions believed = new Conditions(null, rosterCursor(), Map.of(), null);
+        Drafts.withDirective(
+            Draft.control(17, Bytes.of(new byte[] {1})), Directive.to(List.of(bensAddress)));
+    SendConditions believed = new SendConditions(null, rosterCursor(), Map.of(), null);
     await(ada.send(ben, grant, WriteConcern.COMMITTED, believed));
     network.addPerson(Role.MEMBER);
 

@@ -107,7 +107,7 @@ class BackfillTest {
     Hash edited = ben.says(ada.dialog, "boat at nine");
     Hash deleted = ben.says(ada.dialog, "boat secret");
     IntStream.range(0, 3).forEach(i -> ben.says(ada.dialog, "filler"));
-    ben.sends(ada.dialog, new Content.Edit(edited, "boat at ten", Markup.NONE));
+    ben.sends(ada.dialog, Content.Edit.of(edited, "boat at ten", Markup.NONE));
     ben.sends(ada.dialog, new Content.Delete(List.of(deleted)));
 
     assertThat(fetchPages(2).isComplete()).isFalse();

@@ -105,7 +105,7 @@ class ChangesTest {
     List<Hash> written = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
       written.add(0, alice.says(bob.dialog, "text " + i));
-      bob.sends(alice.dialog, new Content.Reaction(written.get(0), "👍"));
+      bob.sends(alice.dialog, Content.Reaction.of(written.get(0), "👍"));
     }
     ChatClient client = bob.withoutHistory();
     List<ChatMessage> listed = new ArrayList<>();
@@ -146,14 +146,14 @@ class ChangesTest {
     Hash id = alice.says(bob.dialog, "mine");
     events.nextMessage();
 
-    bob.sends(alice.dialog, new Content.Edit(id, "forged", Markup.NONE));
+    bob.sends(alice.dialog, Content.Edit.of(id, "forged", Markup.NONE));
     bob.sends(alice.dialog, new Content.Delete(List.of(id)));
     await(bob.chat.react(alice.dialog, id, "👍"));
     await(bob.chat.setTimer(alice.dialog, Duration.ofHours(1)));
 
     assertThat(List.of(events.next(), events.next()))
         .extracting(event -> ((ChatEvent.Changed) event).change().content())
-        .containsExactly(new Content.Reaction(id, "👍"), new Content.Timer(Duration.ofHours(1)));
+        .containsExactly(Content.Reaction.of(id, "👍"), new Content.Timer(Duration.ofHours(1)));
   }
 
   @Test
@@ -198,7 +198,7 @@ class ChangesTest {
   void a_forwarded_file_has_a_new_key_and_no_author() {
     await(bob.chat.encrypted().setName("Robert"));
     Recipient crew = bob.createsGroup(alice);
-    Markup markup = new Markup(true, List.of(new Mention(0, 4, bob.address)));
+    Markup markup = Markup.of(true, List.of(new Mention(0, 4, bob.address)));
     Outgoing file =
         Outgoing.of("@bob *look*")
             .withMarkup(markup)
@@ -214,14 +214,14 @@ class ChangesTest {
     assertThat(original.mentionsUser()).isTrue();
     assertThat(text.forwarded()).isTrue();
     assertThat(text.text()).isEqualTo("@Robert *look*");
-    assertThat(text.markup()).isEqualTo(new Markup(true, List.of()));
+    assertThat(text.markup()).isEqualTo(Markup.of(true, List.of()));
     assertThat(text.files().get(0).key()).isNotEqualTo(original.files().get(0).key());
     assertThat(await(alice.chat.files().read(copy.downloads().get(0)))).containsExactly(1, 2, 3);
   }
 
   @Test
   void a_forwarded_text_leaves_out_the_words_that_a_mention_hides() {
-    Markup markup = new Markup(false, List.of(new Mention(3, 18, bob.address)));
+    Markup markup = Markup.of(false, List.of(new Mention(3, 18, bob.address)));
     Outgoing text = Outgoing.of("hi I owe you money, *tea*?").withMarkup(markup);
     Hash id =
         await(alice.chat.send(bob.dialog, text.withConcern(WriteConcern.COMMITTED)))
@@ -293,7 +293,7 @@ class ChangesTest {
   void a_delete_takes_a_text_and_all_its_edits_from_the_node() {
     Hash id = alice.says(bob.dialog, "wrong");
     for (int i = 0; i < 17; i++) {
-      alice.sends(bob.dialog, new Content.Edit(id, "edit " + i, Markup.NONE));
+      alice.sends(bob.dialog, Content.Edit.of(id, "edit " + i, Markup.NONE));
     }
     alice.says(bob.dialog, "next");
 

@@ -55,7 +55,7 @@ class ChatClientTest {
     List<ChatMessage> read = alice.reads(bob.dialog);
 
     assertThat(read.get(0).quote()).isEqualTo(new Quote(question, alice.address, "tea?"));
-    assertThat(read.get(0).protection()).isInstanceOf(Protection.Encrypted.class);
+    assertThat(ChatMessages.protection(read.get(0))).isInstanceOf(Protection.Encrypted.class);
     assertThat(read.get(1).quote()).isNull();
   }
 
@@ -124,7 +124,7 @@ class ChatClientTest {
         alice
             .chat
             .encrypted()
-            .send(bob.dialog, new Draft("not a text", 100, Bytes.EMPTY), WriteConcern.COMMITTED));
+            .send(bob.dialog, Draft.of("not a text", 100, Bytes.EMPTY), WriteConcern.COMMITTED));
     await(carol.chat.markAsBot());
     carol.says(bob.dialog, "beep");
     Hash last = alice.says(bob.dialog, "bye");

@@ -108,7 +108,7 @@ class DevicesAgreeTest {
 
   @Test
   void the_messages_of_a_history_transfer_are_no_notes_to_self() {
-    Draft transfer = new Draft("", 9, Bytes.of(new byte[64]));
+    Draft transfer = Draft.of("", 9, Bytes.of(new byte[64]));
     await(ada.chat.encrypted().plain().send(ada.dialog, transfer, WriteConcern.COMMITTED));
 
     assertThat(ada.reads(ada.dialog)).isEmpty();

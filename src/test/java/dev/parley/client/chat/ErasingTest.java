@@ -67,7 +67,7 @@ class ErasingTest {
 
     await(alice.chat.delete(crew, List.of(id)));
     assertThat(alice.files()).doesNotContain("secret", "🦄");
-    alice.sends(crew, new Content.Edit(id, "secret after all", Markup.NONE));
+    alice.sends(crew, Content.Edit.of(id, "secret after all", Markup.NONE));
     alice.says(crew, "afterwards");
 
     // Another start reads the late edit from the node again.

@@ -40,11 +40,11 @@ class ForeignChangeAttackTest {
   void changes_of_anothers_text_and_malformed_ones_show_nothing() {
     Recipient crew = alice.createsGroup(mallory);
     Hash id = alice.says(crew, "I agree");
-    Draft reaction = new Content.Reaction(id, "👍").toDraft();
+    Draft reaction = Content.Reaction.of(id, "👍").toDraft();
 
-    sends(crew, new Content.Edit(id, "I pay", Markup.NONE).toDraft());
+    sends(crew, Content.Edit.of(id, "I pay", Markup.NONE).toDraft());
     sends(crew, new Content.Delete(List.of(id)).toDraft());
-    sends(crew, new Draft("Alice pays", reaction.type(), reaction.control()));
+    sends(crew, Draft.of("Alice pays", reaction.type(), reaction.control()));
 
     List<ChatMessage> read = alice.reads(crew);
     assertThat(read).extracting(ChatMessage::text).containsExactly("I agree");

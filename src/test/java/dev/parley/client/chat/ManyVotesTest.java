@@ -71,7 +71,7 @@ class ManyVotesTest {
     StoredMessage poll = message(ADMIN, Content.Text.of(days));
     List<StoredMessage> all = new ArrayList<>();
     for (int i = 0; i < members; i++) {
-      all.add(message(member(i), new Content.Vote(poll.id(), List.of(i % 2), days.hash())));
+      all.add(message(member(i), Content.Vote.of(poll.id(), List.of(i % 2), days.hash())));
     }
     all.add(comesPollFirst ? 0 : members, poll);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -42,7 +42,7 @@ class MisleadingMentionAttackTest {
 
   private static Markup covering(String text, String words, Address user) {
     int start = text.indexOf(words);
-    return new Markup(true, List.of(new Mention(start, start + words.length(), user)));
+    return Markup.of(true, List.of(new Mention(start, start + words.length(), user)));
   }
 
   private Hash mentions(Recipient chat, String text, String words, Address user) {

@@ -96,8 +96,8 @@ public final class OpenChatBenchmark {
       return new Content.Delete(List.of(target));
     }
     return number < 3
-        ? new Content.Edit(target, "This message was edited.", Markup.NONE)
-        : new Content.Reaction(target, "👍");
+        ? Content.Edit.of(target, "This message was edited.", Markup.NONE)
+        : Content.Reaction.of(target, "👍");
   }
 
   public static void main(String[] args) {

@@ -45,7 +45,7 @@ class ReactionFloodAttackTest {
           IntStream.range(0, 10_000)
               .mapToObj(
                   i -> {
-                    Draft draft = new Content.Reaction(target, i == 9_999 ? "🎉" : "👍").toDraft();
+                    Draft draft = Content.Reaction.of(target, i == 9_999 ? "🎉" : "👍").toDraft();
                     return author
                         .record(
                             start + i,

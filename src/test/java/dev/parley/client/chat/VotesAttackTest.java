@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.devices.SharedSettings;
@@ -59,7 +60,7 @@ class VotesAttackTest {
         new Signed(author, ts, NODE, SigningString.PLAIN, UNSIGNED, Hlc.of(NOW, ++stamps));
     Address peer = author.equals(ADA) ? BEN : ADA;
     return Message.dialog(
-        peer, draft.type(), draft.text(), draft.control(), draft.directive(), signed);
+        peer, draft.type(), draft.text(), draft.control(), Drafts.directive(draft), signed);
   }
 
   private void add(Message message) {

@@ -24,15 +24,13 @@ class PaddedContentTest {
             .mapToObj(i -> new Mention(i, i + 1, Mention.ALL))
             .toList();
     Draft longest =
-        new Content.Text(
-                "a".repeat(Content.MAX_TEXT_BYTES),
-                id,
-                List.of(new Attachment(id, id, 1, 1, 1, 1, id, "n".repeat(146))),
-                new Markup(true, mentions),
-                true,
-                Duration.ofDays(1),
-                new Content.Previous(id, 1),
-                null)
+        Content.Text.of("a".repeat(Content.MAX_TEXT_BYTES))
+            .withReplyTo(id)
+            .withFiles(List.of(new Attachment(id, id, 1, 1, 1, 1, id, "n".repeat(146))))
+            .withMarkup(Markup.of(true, mentions))
+            .withForwarded(true)
+            .withTimer(Duration.ofDays(1))
+            .withPrevious(new Content.Previous(id, 1))
             .toDraft();
 
     assertThat(PaddedContent.decode(Bytes.of(PaddedContent.encode(longest)))).isEqualTo(longest);

@@ -38,7 +38,7 @@ class ContentVectorsTest {
   @MethodSource("messages")
   void content_is_read_and_written_as_the_example_says(JsonNode vector) {
     Bytes control = Bytes.of(HexFormat.of().parseHex(vector.get("control").asText()));
-    Draft fields = new Draft(vector.get("text").asText(), vector.get("type").asInt(), control);
+    Draft fields = Draft.of(vector.get("text").asText(), vector.get("type").asInt(), control);
 
     Content content = Content.of(fields);
 
@@ -99,7 +99,7 @@ class ContentVectorsTest {
       mentions.add(
           new Mention(one.get(0).asInt(), one.get(1).asInt(), Address.parse(one.get(2).asText())));
     }
-    assertThat(markup).isEqualTo(new Markup(vector.has("markdown"), mentions));
+    assertThat(markup).isEqualTo(Markup.of(vector.has("markdown"), mentions));
   }
 
   @Test

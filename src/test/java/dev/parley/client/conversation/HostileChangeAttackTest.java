@@ -38,7 +38,7 @@ class HostileChangeAttackTest {
 
   @Test
   void nobody_changes_what_somebody_else_wrote() {
-    Content edit = new Content.Edit(text.id(), "I pay", Markup.NONE);
+    Content edit = Content.Edit.of(text.id(), "I pay", Markup.NONE);
     Content delete = new Content.Delete(List.of(text.id()));
     List<Posted> changes =
         List.of(
@@ -46,7 +46,7 @@ class HostileChangeAttackTest {
             posted(3, user("ada"), 3_000, edit),
             posted(4, user("cy"), 4_000, delete),
             posted(5, user("eve"), 5_000, delete),
-            posted(6, user("eve"), 6_000, new Content.Reaction(text.id(), "👎")));
+            posted(6, user("eve"), 6_000, Content.Reaction.of(text.id(), "👎")));
 
     assertThat(view(text, changes)).isEqualTo(view(text, List.of()));
   }
@@ -67,7 +67,7 @@ class HostileChangeAttackTest {
     int[] offsets = {0, 1, 2, 3, 4, 5, 6, 7, 8, 0x7fff, 0x8000, 0xffff};
     for (int start : offsets) {
       for (int length : offsets) {
-        Content content = Content.of(new Draft(words, 0, mention(start, length)));
+        Content content = Content.of(Draft.of(words, 0, mention(start, length)));
         Content.Text shown =
             (Content.Text) view(posted(1, user("cy"), 1_000, content), List.of()).content();
         assertThat(shown.text()).isEqualTo(words);
@@ -90,7 +90,7 @@ class HostileChangeAttackTest {
     }
     Bytes control = Bytes.of(items.toByteArray());
 
-    Content.Text many = (Content.Text) Content.of(new Draft("a".repeat(1_000), 0, control));
+    Content.Text many = (Content.Text) Content.of(Draft.of("a".repeat(1_000), 0, control));
 
     assertThat(many.markup().mentions())
         .hasSize(Markup.MAX_MENTIONS)
@@ -109,7 +109,7 @@ class HostileChangeAttackTest {
               2 + i,
               author,
               2_000 + i,
-              new Content.Reaction(text.id(), Character.toString(0x1f400 + i))));
+              Content.Reaction.of(text.id(), Character.toString(0x1f400 + i))));
     }
     ChatFacts last = ChatFacts.ofGroup(changes.get(299).author(), null, user -> false);
 

@@ -39,7 +39,7 @@ class MarkdownTest {
       }
 
       assertThat(toJson(Markdown.parse(text, mentions))).as(name).isEqualTo(example.get("blocks"));
-      assertThat(Markdown.plain(text, new Markup(true, mentions)))
+      assertThat(Markdown.plain(text, Markup.of(true, mentions)))
           .as(name)
           .isEqualTo(example.get("plain").asText());
       assertThat(mentions.isEmpty() && !Markdown.isUsedIn(text)).as(name).isFalse();
@@ -55,7 +55,7 @@ class MarkdownTest {
 
   @Test
   void a_text_that_is_not_markdown_keeps_its_markers_and_gets_the_readers_names() {
-    Markup markup = new Markup(false, List.of(new Mention(4, 8, Mention.ALL)));
+    Markup markup = Markup.of(false, List.of(new Mention(4, 8, Mention.ALL)));
 
     assertThat(Markdown.plain("*a* @Ann", markup, mention -> "@Mum")).isEqualTo("*a* @Mum");
   }

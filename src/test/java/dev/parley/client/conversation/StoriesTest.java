@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.content.Content;
 import dev.parley.client.store.StoredMessage;
@@ -82,7 +83,7 @@ class StoriesTest {
       for (ChatMessage message : messages) {
         JsonNode can = expected.path("can").get(String.valueOf(number(message.id())));
         if (can != null) {
-          assertThat(describe(message.actions())).isEqualTo(can.asText());
+          assertThat(describe(ChatMessages.actions(message))).isEqualTo(can.asText());
         }
       }
       assertThat(device.timer()).hasSeconds(expected.path("timer").asLong());
@@ -141,7 +142,7 @@ class StoriesTest {
   }
 
   private static Map<String, Object> describe(ChatMessage row) {
-    MessageView view = row.view();
+    MessageView view = ChatMessages.view(row);
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("id", number(row.id()));
     json.put("admin", view.admin() == null ? null : name(view.admin()));

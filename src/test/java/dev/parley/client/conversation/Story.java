@@ -236,7 +236,7 @@ record Story(JsonNode json) {
     Hash target = id(message.path("target").asInt());
     Duration timer = Duration.ofSeconds(message.path("timer").asLong());
     Markup markup =
-        new Markup(
+        Markup.of(
             message.has("markdown"),
             map(
                 message.path("mentions"),
@@ -245,27 +245,29 @@ record Story(JsonNode json) {
                         one.get(0).asInt(), one.get(1).asInt(), user(one.get(2).asText()))));
     JsonNode previous = message.get("previous");
     return switch (Content.Type.of(message.get("type").asInt())) {
-      case REACTION -> new Content.Reaction(target, text);
+      case REACTION -> Content.Reaction.of(target, text);
       case VOTE ->
-          new Content.Vote(
+          Content.Vote.of(
               target,
               map(message.get("options"), JsonNode::asInt),
               pollHash(message.path("seen").asInt(message.get("target").asInt())));
-      case EDIT -> new Content.Edit(target, text, markup);
+      case EDIT -> Content.Edit.of(target, text, markup);
       case DELETE -> new Content.Delete(map(message.get("targets"), one -> id(one.asInt())));
       case TIMER -> new Content.Timer(timer);
       default ->
-          new Content.Text(
-              text,
-              message.has("reply_to") ? id(message.get("reply_to").asInt()) : null,
-              message.has("file") ? files() : List.of(),
-              markup,
-              message.has("forwarded"),
-              timer,
-              previous == null
-                  ? null
-                  : new Content.Previous(id(previous.get(0).asInt()), previous.get(1).asLong()),
-              message.has("poll") ? poll(text, message.get("poll").asText()) : null);
+          (message.has("poll")
+                  ? Content.Text.of(poll(text, message.get("poll").asText()))
+                  : Content.Text.of(text))
+              .withReplyTo(message.has("reply_to") ? id(message.get("reply_to").asInt()) : null)
+              .withFiles(message.has("file") ? files() : List.of())
+              .withMarkup(markup)
+              .withForwarded(message.has("forwarded"))
+              .withTimer(timer)
+              .withPrevious(
+                  previous == null
+                      ? null
+                      : new Content.Previous(
+                          id(previous.get(0).asInt()), previous.get(1).asLong()));
     };
   }
 

@@ -92,7 +92,7 @@ class EncryptedClientTest {
   @Test
   void an_encrypted_text_counts_as_unread_and_anything_else_does_not() {
     alice.send(bob.recipient(), "hello");
-    Draft reaction = new Draft("👍", 100, Bytes.of(new byte[] {1}));
+    Draft reaction = Draft.of("👍", 100, Bytes.of(new byte[] {1}));
     await(alice.client().send(bob.recipient(), reaction, WriteConcern.COMMITTED));
 
     assertThat(bob.read(alice.recipient()).get(1).message().type()).isEqualTo(100);
@@ -210,8 +210,7 @@ class EncryptedClientTest {
     bob.send(to, "a key of his own");
     Hash news = alice.send(channel, "news").receipt().key();
 
-    await(
-        bob.client().send(to, new Content.Reaction(news, "👍").toDraft(), WriteConcern.COMMITTED));
+    await(bob.client().send(to, Content.Reaction.of(news, "👍").toDraft(), WriteConcern.COMMITTED));
     bob.sendUnencrypted(to, "plain");
 
     assertThat(alice.read(to))

@@ -9,6 +9,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.RecordJson;
 import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -203,8 +204,9 @@ class EncryptionVectorsTest {
 
   private static Optional<KeyGrant> grant(JsonNode vector, JsonNode reader) {
     Draft message =
-        Draft.control(KeyGrant.TYPE, hex(vector.get("control")))
-            .with(Directive.to(list(vector.get("to"), EncryptionVectorsTest::address)));
+        Drafts.withDirective(
+            Draft.control(KeyGrant.TYPE, hex(vector.get("control"))),
+            Directive.to(list(vector.get("to"), EncryptionVectorsTest::address)));
     return KeyGrant.open(
         hash(vector.get("chat")),
         address(vector.get("author")),
@@ -239,7 +241,7 @@ class EncryptionVectorsTest {
 
   private static Draft content(JsonNode vector) {
     JsonNode inner = vector.get("inner");
-    return new Draft(
+    return Draft.of(
         inner.get("text").asText(), inner.get("type").asInt(), hex(inner.get("control")));
   }
 

@@ -10,6 +10,7 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.content.Markup;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkClient;
@@ -176,8 +177,9 @@ class FormerMemberAttackTest {
       ByteReader in = new ByteReader(grant.control());
       in.hashes(in.u8());
       Draft withoutSeen =
-          Draft.control(KeyGrant.TYPE, new ByteWriter().u8(0).bytes(in.rest()).toBytes())
-              .with(grant.directive());
+          Drafts.withDirective(
+              Draft.control(KeyGrant.TYPE, new ByteWriter().u8(0).bytes(in.rest()).toBytes()),
+              grant.directive());
       for (Address author : List.of(grant.author(), xaver.address())) {
         assertThat(KeyGrant.open(group, author, withoutSeen, ben.address(), secret)).isEmpty();
       }

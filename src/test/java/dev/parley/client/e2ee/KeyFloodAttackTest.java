@@ -8,6 +8,7 @@ import dev.parley.TestSize;
 import dev.parley.client.ApiNode;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
@@ -72,7 +73,9 @@ class KeyFloodAttackTest {
               ? junk(1 + random.nextInt(3_000))
               : new ByteWriter().u8(0).sized(junk(1_209)).toBytes();
       mallory.post(
-          group, Draft.control(KeyGrant.TYPE, control).with(Directive.to(List.of(ben.address()))));
+          group,
+          Drafts.withDirective(
+              Draft.control(KeyGrant.TYPE, control), Directive.to(List.of(ben.address()))));
     }
     AtomicInteger listed = new AtomicInteger();
     try (LyingNode counting = new LyingNode(node)) {

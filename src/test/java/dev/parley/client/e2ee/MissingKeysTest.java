@@ -12,6 +12,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
@@ -135,9 +136,10 @@ class MissingKeysTest {
     Hash group = ada.createsGroup(false, ben, cy);
     ChatKey key = ChatKey.random(cy.audience(group).state(), CLOCK.millis(), false);
     Draft junk =
-        Draft.control(
-                KeyGrant.TYPE, new ByteWriter().u8(0).sized(Bytes.of(new byte[1_209])).toBytes())
-            .with(Directive.to(List.of(ben.address())));
+        Drafts.withDirective(
+            Draft.control(
+                KeyGrant.TYPE, new ByteWriter().u8(0).sized(Bytes.of(new byte[1_209])).toBytes()),
+            Directive.to(List.of(ben.address())));
     cy.grants(group, List.of(), List.of(key), ada);
     cy.post(group, junk);
     cy.post(group, SealedControl.seal(key, group, cy.address(), Draft.text("hello")));
@@ -249,7 +251,9 @@ class MissingKeysTest {
     await(hostile.groups().setTitle(group, "Mine"));
     ben.send(group, "one");
     Hash deleted = ben.send(group, "deleted").receipt().key();
-    ben.post(group, Draft.control(13, Bytes.EMPTY).with(Directive.erases(List.of(deleted))));
+    ben.post(
+        group,
+        Drafts.withDirective(Draft.control(13, Bytes.EMPTY), Directive.erases(List.of(deleted))));
     await(ada.groups().send(await(ada.groups().prepareUndo(group, hostile.address()))));
     anew(ben).send(group, "two");
     CLOCK.advance(Duration.ofDays(183));
@@ -272,7 +276,7 @@ class MissingKeysTest {
 
     await(
         ChatClient.of(ben.client().plain(), storage)
-            .messages(to, new MessageFilter(5, null, 0, 1, false)));
+            .messages(to, MessageFilter.latest(5).withTimeRange(0, 1)));
 
     assertThat(
             await(

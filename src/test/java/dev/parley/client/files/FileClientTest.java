@@ -425,7 +425,7 @@ class FileClientTest {
     ParleyClient plain = ada.chat().encrypted().plain();
     Bytes part = Bytes.of(HexFormat.of().parseHex("e2e101040000"));
     await(plain.send(ben.dialog(), Draft.control(4, part), WriteConcern.COMMITTED));
-    await(plain.send(ben.dialog(), new Draft("poll", 4, Bytes.EMPTY), WriteConcern.COMMITTED));
+    await(plain.send(ben.dialog(), Draft.of("poll", 4, Bytes.EMPTY), WriteConcern.COMMITTED));
 
     assertThat(ben.read(ada.dialog())).map(ChatMessage::text).containsExactly("poll");
   }

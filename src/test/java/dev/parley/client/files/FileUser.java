@@ -54,7 +54,8 @@ record FileUser(SigningKey key, ChatStorage storage, ChatClient chat) {
   }
 
   Future<Sent> send(Recipient to, FileUpload... files) {
-    return chat.send(to, new Outgoing("", null, List.of(files), WriteConcern.COMMITTED));
+    return chat.send(
+        to, Outgoing.of("").withFiles(List.of(files)).withConcern(WriteConcern.COMMITTED));
   }
 
   /** The newest first. */

@@ -4,6 +4,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.Outbox;
 import dev.parley.client.chat.Quote;
@@ -90,7 +91,7 @@ final class PageJson {
   }
 
   private static JsonObject message(ChatMessage message) {
-    Actions actions = message.actions();
+    Actions actions = ChatMessages.actions(message);
     return line(message.id(), message, content(message))
         .put("delivery", message.own() ? delivery(message) : null)
         .put("late", message.isLate() ? true : null)
@@ -123,7 +124,7 @@ final class PageJson {
 
   private static JsonObject delivery(ChatMessage own) {
     String state = own.isUndelivered() ? "lost" : "sent";
-    return JsonObject.of("state", state, "remark", own.remark());
+    return JsonObject.of("state", state, "remark", ChatMessages.remark(own));
   }
 
   private static JsonObject content(ChatMessage message) {

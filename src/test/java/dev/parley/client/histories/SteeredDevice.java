@@ -367,10 +367,10 @@ final class SteeredDevice implements Outbox.Listener {
       case "vote" -> {
         List<Integer> options =
             command.getJsonArray("options").stream().map(Integer.class::cast).toList();
-        yield outbox.add(chat, new Content.Vote(target, options, shown.get(target).poll().hash()));
+        yield outbox.add(chat, Content.Vote.of(target, options, shown.get(target).poll().hash()));
       }
-      case "edit" -> outbox.add(chat, new Content.Edit(target, text, Markup.NONE));
-      case "react" -> outbox.add(chat, new Content.Reaction(target, command.getString("emoji")));
+      case "edit" -> outbox.add(chat, Content.Edit.of(target, text, Markup.NONE));
+      case "react" -> outbox.add(chat, Content.Reaction.of(target, command.getString("emoji")));
       case "delete" -> outbox.add(chat, new Content.Delete(List.of(target)));
       case "setTimer" ->
           outbox.add(chat, new Content.Timer(Duration.ofSeconds(command.getLong("seconds"))));

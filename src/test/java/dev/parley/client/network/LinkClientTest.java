@@ -14,6 +14,7 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.network.LinkRefusedException.Reason;
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -142,7 +143,7 @@ class LinkClientTest {
   @Test
   void a_link_says_that_it_is_unknown_expired_or_for_nodes() {
     JoinLink unknown =
-        JoinLink.random(URI.create("http://x"), JoinLink.Form.GROUP, group, new SecureRandom());
+        JoinLinks.random(URI.create("http://x"), JoinLink.Form.GROUP, group, new SecureRandom());
     JoinLink forNode = await(ada.links().forNode(LinkOptions.NODE)).link();
     JoinLink brief = groupLink(LinkOptions.GROUP.withLifetime(Duration.ofMinutes(1)));
     club.clock.advance(Duration.ofMinutes(2));

@@ -12,6 +12,7 @@ import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -72,7 +73,7 @@ class MisleadingLinkAttackTest {
   }
 
   private JoinLink link(Form form, Bytes to) {
-    return JoinLink.random(liar.url(), form, to, new SecureRandom());
+    return JoinLinks.random(liar.url(), form, to, new SecureRandom());
   }
 
   private void assertNotMisled(JoinLink link, JsonObject answer) {

@@ -63,7 +63,7 @@ class HistoryTest {
     if (random.nextBoolean()) {
       text += ", edited";
       all.add(
-          ann.from(bob, new Content.Edit(anyAttempt.get(), text, Markup.NONE).toDraft(), ms + 2));
+          ann.from(bob, Content.Edit.of(anyAttempt.get(), text, Markup.NONE).toDraft(), ms + 2));
     }
     if (isDeleted) {
       all.add(ann.from(bob, new Content.Delete(List.of(anyAttempt.get())).toDraft(), ms + 3));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.CannotStart;
 import dev.parley.protocol.Access;
@@ -68,7 +69,7 @@ class ExposureTest {
     URI url = URI.create("https://example.org");
     MembershipOptions options =
         MembershipOptions.DEFAULT.withJoin(
-            JoinLink.random(url, JoinLink.Form.NETWORK, network, new Random(1)));
+            JoinLinks.random(url, JoinLink.Form.NETWORK, network, new Random(1)));
 
     assertThat(decide(DIALS, options, Access.OPEN)).isEqualTo("PRIVATE");
     assertThat(decide(HIDDEN, options.withAccess(Access.OPEN), Access.LOCAL)).isEqualTo("stop");

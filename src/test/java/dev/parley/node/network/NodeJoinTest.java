@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.FreePort;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
+import dev.parley.crypto.JoinLinks;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
@@ -57,7 +58,7 @@ class NodeJoinTest {
   }
 
   private JoinLink madeUp(URI node, Form form, Bytes to) {
-    return JoinLink.random(node, form, to, new Random(1));
+    return JoinLinks.random(node, form, to, new Random(1));
   }
 
   private void assertRefused(JoinLink link, String why) {

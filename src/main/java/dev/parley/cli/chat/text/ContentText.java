@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.text;
 
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.content.Attachment;
@@ -86,7 +87,7 @@ public final class ContentText {
             entry.poll() == null ? "" : PollText.kind(entry.poll(), time),
             entry.editedAt() == null ? "" : "edited",
             entry.disappearsAt() == null ? "" : "disappears " + time.apply(entry.disappearsAt()),
-            entry.remark())
+            ChatMessages.remark(entry))
         .filter(note -> !note.isEmpty())
         .map(note -> '(' + note + ')')
         .toList();
@@ -99,8 +100,8 @@ public final class ContentText {
   /** Describes a reaction, a vote, an edit, a delete or a new timer. The result is not escaped. */
   public static String change(ChatMessage change, Function<Address, String> name) {
     // A delete that nodes carry out is never encrypted.
-    boolean erases = !change.read().record().directive().erases().isEmpty();
-    String remark = erases ? "" : change.remark();
+    boolean erases = !ChatMessages.read(change).record().directive().erases().isEmpty();
+    String remark = erases ? "" : ChatMessages.remark(change);
     return name.apply(change.author())
         + ' '
         + action(change.content(), name)
@@ -133,8 +134,8 @@ public final class ContentText {
   public static String undecrypted(ChatMessage last, int count, boolean hasMore) {
     String messages =
         (hasMore ? "at least " : "") + (count == 1 ? "1 message" : count + " messages");
-    return Character.toUpperCase(last.remark().charAt(0))
-        + last.remark().substring(1)
+    return Character.toUpperCase(ChatMessages.remark(last).charAt(0))
+        + ChatMessages.remark(last).substring(1)
         + " ("
         + messages
         + ")";
@@ -145,7 +146,7 @@ public final class ContentText {
     if (!quote.isKnown()) {
       return "an earlier message";
     }
-    Markup markup = new Markup(false, quote.mentions());
+    Markup markup = Markup.of(false, quote.mentions());
     return name.apply(quote.author())
         + ": "
         + Markdown.withLabels(quote.text(), markup, one -> of(one, name));

@@ -33,7 +33,7 @@ public final class Notices {
       return "No connection.";
     }
     if (failure instanceof MissingKeysException missing) {
-      return of(missing.status());
+      return of(KeyStatus.of(missing));
     }
     return failure instanceof ApiException refusal ? of(refusal) : message(failure);
   }

@@ -58,7 +58,7 @@ public record TypedText(Markup markup, List<String> warnings) {
     }
     boolean isMarkdown = Markdown.isUsedIn(text);
     return new TypedText(
-        new Markup(isMarkdown, isMarkdown ? outsideCode(text, mentions) : mentions),
+        Markup.of(isMarkdown, isMarkdown ? outsideCode(text, mentions) : mentions),
         warnings.stream().distinct().toList());
   }
 

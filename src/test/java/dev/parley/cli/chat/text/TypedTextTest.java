@@ -38,7 +38,7 @@ class TypedTextTest {
     Address king = member("Ada King");
 
     assertThat(typed("👋 @ada, @Ada King!").markup())
-        .isEqualTo(new Markup(false, List.of(new Mention(3, 7, ada), new Mention(9, 18, king))));
+        .isEqualTo(Markup.of(false, List.of(new Mention(3, 7, ada), new Mention(9, 18, king))));
     assertThat(mentioned("me@ada.example @Adam @")).isEmpty();
   }
 

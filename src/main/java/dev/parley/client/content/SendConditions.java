@@ -1,0 +1,27 @@
+package dev.parley.client.content;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sender of a message believes. If the node knows better, it stores nothing and answers
+ * {@code moved_on}. Each part may be null.
+ *
+ * @param opsCursor the group has no ops after this cursor
+ * @param rosterCursor the same for the roster
+ * @param identities these users, at most two, have no newer identities
+ * @param record the chat has the message with this id
+ */
+@NullMarked
+public record SendConditions(
+    @Nullable String opsCursor,
+    @Nullable String rosterCursor,
+    @Nullable Map<Address, Identity.Version> identities,
+    @Nullable Hash record) {
+
+  public static final SendConditions NONE = new SendConditions(null, null, null, null);
+}
