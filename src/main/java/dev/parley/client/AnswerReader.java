@@ -2,9 +2,16 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
+import dev.parley.client.Results.ConversationImpl;
+import dev.parley.client.Results.ConversationPageImpl;
+import dev.parley.client.Results.MemberImpl;
+import dev.parley.client.Results.MemberPageImpl;
+import dev.parley.client.Results.MessagePageImpl;
+import dev.parley.client.Results.PreviewImpl;
+import dev.parley.client.Results.ReceiptImpl;
+import dev.parley.client.Results.RejectedImpl;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -62,17 +69,17 @@ public final class AnswerReader {
         Access.PRIVATE.toString().equals(json.getValue("access")));
   }
 
-  static MessagePage messages(JsonObject json, Hash chat, boolean isDialog) {
+  static MessagePageImpl messages(JsonObject json, Hash chat, boolean isDialog) {
     List<Message> messages = new ArrayList<>();
     List<Rejected> rejected = new ArrayList<>();
     for (JsonObject item : objects(json, "messages")) {
       try {
         messages.add(message(item, chat, isDialog));
       } catch (Malformed | ClassCastException e) {
-        rejected.add(new Rejected(String.valueOf(item.getValue("msg_id")), e.getMessage()));
+        rejected.add(new RejectedImpl(String.valueOf(item.getValue("msg_id")), e.getMessage()));
       }
     }
-    return new MessagePage(messages, rejected, json.getString("next"), read(json, "peer_read"));
+    return new MessagePageImpl(messages, rejected, json.getString("next"), read(json, "peer_read"));
   }
 
   /** Parses and verifies a message that must belong to a certain chat. */
@@ -86,7 +93,7 @@ public final class AnswerReader {
   }
 
   public static ConversationPage conversations(JsonObject json, Address self) {
-    return new ConversationPage(
+    return new ConversationPageImpl(
         objects(json, "conversations").stream().map(item -> conversation(item, self)).toList(),
         json.getString("next"));
   }
@@ -103,14 +110,14 @@ public final class AnswerReader {
     if (last != null && last.kind() != kind) {
       throw new Malformed("kind", "is not that of the conversation");
     }
-    return new Conversation(
+    return new ConversationImpl(
         chat,
         kind,
         peer,
         json.getString("title", ""),
         json.getBoolean("accepted", false),
         Hlc.parse(json.getString("last_hlc", "0"), "last_hlc"),
-        last == null ? null : Preview.of(last),
+        last == null ? null : PreviewImpl.of(last),
         RecordJson.number(json, "unread").intValue(),
         json.getBoolean("unread_capped", false),
         Hlc.parse(json.getString("read_position", "0"), "read_position"),
@@ -130,9 +137,9 @@ public final class AnswerReader {
   static MemberPage members(JsonObject json, Hash chat) {
     List<Member> members =
         objects(json, "members").stream()
-            .map(
+            .<Member>map(
                 item ->
-                    new Member(
+                    new MemberImpl(
                         Address.parse(RecordJson.text(item, "address")),
                         RecordJson.constant(Role.class, RecordJson.text(item, "role"), "role"),
                         Hlc.parse(RecordJson.text(item, "since"), "since"),
@@ -143,7 +150,7 @@ public final class AnswerReader {
                         item.getInteger("rank", 0),
                         read(item, "read")))
             .toList();
-    return new MemberPage(
+    return new MemberPageImpl(
         chat,
         RecordJson.kind(json),
         json.getString("title", ""),
@@ -181,7 +188,7 @@ public final class AnswerReader {
     if (id != null && !RecordJson.hash(json, id).equals(sent.key())) {
       throw new Malformed(id, "is not what was sent");
     }
-    return new Receipt(
+    return new ReceiptImpl(
         sent.key(),
         chat(sent),
         sent.signed().originTs(),

@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 public final class ApiException extends RuntimeException {
 
   /** An invalid field of the request. */
-  public record FieldError(String field, String message) {}
+  public interface FieldError {
+
+    String field();
+
+    String message();
+  }
 
   private static final long serialVersionUID = 1;
 

@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.netty.NettyContext;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -69,7 +70,7 @@ final class EventConnection {
   private List<LiveEvent> parse(Buffer bytes) {
     List<LiveEvent> events = reader.read(parser.parse(bytes.getBytes()));
     for (LiveEvent event : events) {
-      if (event instanceof LiveEvent.GroupChange change) {
+      if (event instanceof GroupChangeImpl change) {
         requests.saw(change.op().key());
       }
     }

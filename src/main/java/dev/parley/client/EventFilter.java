@@ -1,10 +1,11 @@
 package dev.parley.client;
 
-import dev.parley.client.LiveEvent.Checkpoint;
-import dev.parley.client.LiveEvent.Interrupted;
 import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Resync;
 import dev.parley.client.LiveEvent.Typing;
+import dev.parley.client.LiveEvents.CheckpointImpl;
+import dev.parley.client.LiveEvents.InterruptedImpl;
+import dev.parley.client.LiveEvents.ResyncImpl;
 import dev.parley.protocol.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class EventFilter {
     events.stream().filter(event -> !isStale(event, nowMs)).forEach(event -> pass(event, news));
     boolean isQuiet = isReady() && news.isEmpty() && nowMs - toldMs > CHECKPOINT_MS;
     if (isQuiet && reached != null && !reached.equals(cursor)) {
-      news.add(new Checkpoint(reached));
+      news.add(new CheckpointImpl(reached));
     }
     if (!news.isEmpty()) {
       cursor = news.get(news.size() - 1).cursor();
@@ -72,7 +73,7 @@ final class EventFilter {
   private void pass(LiveEvent event, List<LiveEvent> news) {
     if (event instanceof Ready) {
       if (state == State.BEHIND) {
-        news.add(new Resync(event.cursor(), "another_node"));
+        news.add(new ResyncImpl(event.cursor(), "another_node"));
       }
       if (state != State.READY) {
         news.add(event);
@@ -90,6 +91,6 @@ final class EventFilter {
       return List.of();
     }
     state = State.INTERRUPTED;
-    return List.of(new Interrupted(cursor, reason.getMessage()));
+    return List.of(new InterruptedImpl(cursor, reason.getMessage()));
   }
 }

@@ -2,6 +2,8 @@ package dev.parley.client;
 
 import dev.parley.base.netty.NettyContext;
 import dev.parley.client.LiveEvent.Interrupted;
+import dev.parley.client.LiveEvents.CheckpointImpl;
+import dev.parley.client.LiveEvents.InterruptedImpl;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -169,7 +171,7 @@ final class EventStream<T> implements ReadStream<T> {
     while (isWanted() && !mapping && (isWoken || !results.isEmpty() || !waiting.isEmpty())) {
       if (results.isEmpty()) {
         isWoken &= !waiting.isEmpty();
-        map(waiting.isEmpty() ? new LiveEvent.Checkpoint(cursor) : waiting.poll());
+        map(waiting.isEmpty() ? new CheckpointImpl(cursor) : waiting.poll());
       } else {
         demand = demand == Long.MAX_VALUE ? demand : demand - 1;
         // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
@@ -213,7 +215,7 @@ final class EventStream<T> implements ReadStream<T> {
       retried = event;
       backoff = new RetryDelay();
       source.interrupt(failure);
-      waiting.addFirst(new Interrupted(cursor, failure.getMessage()));
+      waiting.addFirst(new InterruptedImpl(cursor, failure.getMessage()));
     }
     backoff.failed();
   }

@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import dev.parley.base.RecentValues;
 import dev.parley.client.ApiException.FieldError;
+import dev.parley.client.Results.FieldErrorImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
@@ -283,7 +284,8 @@ final class HttpTransport {
       List<FieldError> errors =
           problem.containsKey("errors")
               ? AnswerReader.objects(problem, "errors").stream()
-                  .map(e -> new FieldError(e.getString("field", ""), e.getString("message", "")))
+                  .<FieldError>map(
+                      e -> new FieldErrorImpl(e.getString("field", ""), e.getString("message", "")))
                   .toList()
               : List.of();
       String code = problem.getString("code", "");

@@ -2,13 +2,17 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.LiveEvent.GroupChange;
-import dev.parley.client.LiveEvent.NewIdentity;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
-import dev.parley.client.LiveEvent.Ready;
-import dev.parley.client.LiveEvent.Rejected;
-import dev.parley.client.LiveEvent.Resync;
 import dev.parley.client.LiveEvent.Typing;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.LiveEvents.NewMessageImpl;
+import dev.parley.client.LiveEvents.ReadPositionImpl;
+import dev.parley.client.LiveEvents.ReadyImpl;
+import dev.parley.client.LiveEvents.RejectedImpl;
+import dev.parley.client.LiveEvents.ResyncImpl;
+import dev.parley.client.LiveEvents.TypingImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -50,10 +54,10 @@ final class LiveEventReader {
         case "message" -> message(cursor(event), RecordJson.readMessage(data(event)));
         case "member" -> groupChange(cursor(event), data(event));
         case "read" -> readPosition(cursor(event), data(event));
-        case "identity" -> new NewIdentity(cursor(event), RecordJson.readIdentity(data(event)));
+        case "identity" -> new NewIdentityImpl(cursor(event), RecordJson.readIdentity(data(event)));
         case Signal.KIND -> typing(cursor(event), RecordJson.readSignal(data(event)));
-        case "ready" -> new Ready(cursor(event));
-        case "resync" -> new Resync(cursor(event), data(event).getString("reason", ""));
+        case "ready" -> new ReadyImpl(cursor(event));
+        case "resync" -> new ResyncImpl(cursor(event), data(event).getString("reason", ""));
         default -> null;
       };
     } catch (Malformed
@@ -61,7 +65,7 @@ final class LiveEventReader {
         | ClassCastException
         | NullPointerException
         | DecodeException e) {
-      return new Rejected(cursor(event), event.type(), String.valueOf(e.getMessage()));
+      return new RejectedImpl(cursor(event), event.type(), String.valueOf(e.getMessage()));
     }
   }
 
@@ -82,7 +86,7 @@ final class LiveEventReader {
         message.kind() == ChatKind.DM
             ? partner(message.author(), message.peer())
             : new Recipient.Group(message.chat());
-    return new NewMessage(cursor, chat, message.author().equals(self), message);
+    return new NewMessageImpl(cursor, chat, message.author().equals(self), message);
   }
 
   /** Null for the user's own signal. */
@@ -92,7 +96,7 @@ final class LiveEventReader {
         signal.peer() == null ? new Recipient.Group(signal.chat()) : partner(author, signal.peer());
     return author.equals(self)
         ? null
-        : new Typing(cursor, chat, author, signal.signed().originTs());
+        : new TypingImpl(cursor, chat, author, signal.signed().originTs());
   }
 
   /**
@@ -111,7 +115,7 @@ final class LiveEventReader {
     MemberOp op = RecordJson.readOp(data, RecordJson.hash(data, "chat_id"));
     String standing = data.getString("standing");
     Role role = standing == null ? null : RecordJson.constant(Role.class, standing, "standing");
-    return new GroupChange(cursor, op, role);
+    return new GroupChangeImpl(cursor, op, role);
   }
 
   private ReadPosition readPosition(String cursor, JsonObject data) {
@@ -126,6 +130,6 @@ final class LiveEventReader {
     }
     long position = Hlc.parse(RecordJson.text(data, "position"), "position");
     long hlc = Hlc.parse(RecordJson.text(data, "hlc"), "hlc");
-    return new ReadPosition(cursor, chat, reader, position, Hlc.physicalMs(hlc));
+    return new ReadPositionImpl(cursor, chat, reader, position, Hlc.physicalMs(hlc));
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.client;
 
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
@@ -115,12 +117,12 @@ public final class NodeList {
   }
 
   private boolean mayChangeNodes(LiveEvent event, boolean isResumed) {
-    if (event instanceof LiveEvent.GroupChange it && it.isOfNetwork()) {
+    if (event instanceof GroupChangeImpl it && it.isOfNetwork()) {
       return it.op().role() == Role.NODE
           || learned.values().stream()
               .map(Signatures::addressOf)
               .anyMatch(it.op().target()::equals);
-    } else if (event instanceof LiveEvent.NewIdentity it) {
+    } else if (event instanceof NewIdentityImpl it) {
       return Signatures.nodeOf(it.identity()) != null;
     }
     return event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready && !isResumed;

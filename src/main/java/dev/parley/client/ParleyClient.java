@@ -4,6 +4,7 @@ import dev.parley.base.Chunks;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
@@ -279,6 +280,12 @@ public final class ParleyClient {
 
   /** Lists messages of a chat, and verifies each of them. */
   public Future<MessagePage> messages(Recipient with, MessageFilter filter) {
+    return recordPage(with, filter).map(page -> page);
+  }
+
+  /** Lists messages of a chat as verified protocol records. */
+  @Internal
+  public Future<MessagePageImpl> recordPage(Recipient with, MessageFilter filter) {
     Hash chat = with.chat(address());
     boolean isDialog = with instanceof Recipient.Peer;
     return requests.get(

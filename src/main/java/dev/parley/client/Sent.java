@@ -5,13 +5,18 @@ import dev.parley.protocol.Address;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * A message that a {@code ChatClient} has sent.
- *
- * @param isShared whether later members of the group may get its key
- * @param excluded members who cannot read it yet, because they have no key
- */
+/** A message that a {@code ChatClient} has sent. */
 @Stable
 @NullMarked
-public record Sent(
-    Receipt receipt, boolean isEncrypted, boolean isShared, List<Address> excluded) {}
+public interface Sent {
+
+  Receipt receipt();
+
+  boolean isEncrypted();
+
+  /** Whether later members of the group may get its key. */
+  boolean isShared();
+
+  /** Members who cannot read it yet, because they have no key. */
+  List<Address> excluded();
+}

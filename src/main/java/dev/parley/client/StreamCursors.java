@@ -1,10 +1,10 @@
 package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.client.LiveEvent.GroupChange;
-import dev.parley.client.LiveEvent.NewIdentity;
-import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.LiveEvents.NewMessageImpl;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -73,11 +73,11 @@ final class StreamCursors {
 
   /** Whether an event has not been delivered yet; also marks it as delivered. */
   boolean isNew(LiveEvent event) {
-    if (event instanceof NewMessage it) {
+    if (event instanceof NewMessageImpl it) {
       return isNew(it.message().key(), 0);
-    } else if (event instanceof GroupChange it) {
+    } else if (event instanceof GroupChangeImpl it) {
       return isNew(it.op().key(), 0);
-    } else if (event instanceof NewIdentity it) {
+    } else if (event instanceof NewIdentityImpl it) {
       return isNew(it.identity().key(), it.identity().hlc());
     } else if (event instanceof ReadPosition it) {
       return isNew(List.of(it.chat(), it.reader()), it.position());

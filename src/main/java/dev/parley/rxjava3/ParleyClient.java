@@ -18,7 +18,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
@@ -98,7 +98,7 @@ public final class ParleyClient {
   }
 
   /** The verified messages of that page and of all pages after it. */
-  public Flowable<Message> allMessages(Recipient with, MessageFilter filter) {
+  public Flowable<SignedMessage> allMessages(Recipient with, MessageFilter filter) {
     return paged(
         filter.after(),
         after -> messages(with, filter.next(after)),

@@ -10,7 +10,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class ClockIT {
     return await(client(node, Duration.ZERO).messages(bob, MessageFilter.latest(10)))
         .messages()
         .stream()
-        .map(Message::text)
+        .map(SignedMessage::text)
         .toList();
   }
 

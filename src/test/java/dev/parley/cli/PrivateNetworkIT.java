@@ -12,7 +12,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class PrivateNetworkIT {
             .untilAsserted(
                 () ->
                     assertThat(await(atA.messages(withBen, MessageFilter.latest(9))).messages())
-                        .extracting(Message::text)
+                        .extracting(SignedMessage::text)
                         .containsExactly("hi"));
         assertThat(b.log() + b.output())
             .contains("this node is private")

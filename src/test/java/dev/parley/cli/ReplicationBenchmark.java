@@ -22,6 +22,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -164,7 +165,7 @@ final class ReplicationBenchmark {
             page -> {
               if (page.succeeded()) {
                 long now = System.nanoTime();
-                for (Message message : page.result().messages()) {
+                for (SignedMessage message : page.result().messages()) {
                   Long at = sent.get(message.key());
                   if (at != null && done.put(message.key(), true) == null) {
                     seen.recordValue((now - at) / 1_000);

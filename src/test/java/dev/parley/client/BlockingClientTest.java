@@ -8,7 +8,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.crypto.SelfSigned;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -46,7 +46,7 @@ class BlockingClientTest {
 
       alice.send(toBob, Draft.text("hi, Bob 👋"), WriteConcern.COMMITTED).result();
       assertThat(bob.messages(toAlice, MessageFilter.latest(10)).result().messages())
-          .extracting(Message::text)
+          .extracting(SignedMessage::text)
           .containsExactly("hi, Bob 👋");
 
       Receipt group = alice.groups().create(ChatKind.GROUP, "Café").result();

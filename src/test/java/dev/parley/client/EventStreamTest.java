@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.ExpectedErrors;
 import dev.parley.base.Malformed;
-import dev.parley.client.LiveEvent.Checkpoint;
-import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.Interrupted;
-import dev.parley.client.LiveEvent.NewIdentity;
 import dev.parley.client.LiveEvent.NewMessage;
-import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Ready;
-import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.LiveEvents.CheckpointImpl;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.LiveEvents.ReadPositionImpl;
+import dev.parley.client.LiveEvents.ReadyImpl;
+import dev.parley.client.LiveEvents.ResyncImpl;
 import dev.parley.client.ScriptedNode.Stream;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Ids;
@@ -67,7 +68,7 @@ class EventStreamTest {
     ReceivedEvents events = events(node.url());
     tell(node.accept().ready("1"), "2", "hi");
 
-    assertThat(events.next()).isEqualTo(new Ready("1"));
+    assertThat(events.next()).isEqualTo(new ReadyImpl("1"));
     NewMessage message = events.next(NewMessage.class);
     assertThat(message.cursor()).isEqualTo("2");
     assertThat(message.chat()).isEqualTo(new Recipient.Peer(bob.address()));
@@ -192,8 +193,8 @@ class EventStreamTest {
     Stream next = other.accept();
     assertThat(next.after()).isNull();
     next.ready("b1");
-    assertThat(events.next()).isEqualTo(new Resync("b1", "another_node"));
-    assertThat(events.next()).isEqualTo(new Ready("b1"));
+    assertThat(events.next()).isEqualTo(new ResyncImpl("b1", "another_node"));
+    assertThat(events.next()).isEqualTo(new ReadyImpl("b1"));
   }
 
   @Test
@@ -205,7 +206,7 @@ class EventStreamTest {
     Stream right = other.accept();
     assertThat(right.after()).isEqualTo("b5");
     right.ready("b6");
-    assertThat(events.next()).isEqualTo(new Ready("b6"));
+    assertThat(events.next()).isEqualTo(new ReadyImpl("b6"));
   }
 
   @Test
@@ -227,7 +228,7 @@ class EventStreamTest {
     events.next(Ready.class);
     time.updateAndGet(now -> now.plusSeconds(301));
     stream.raw(":\nid: 3\n\n");
-    assertThat(events.next()).isEqualTo(new Checkpoint("3"));
+    assertThat(events.next()).isEqualTo(new CheckpointImpl("3"));
 
     stream.raw(":\nid: 4\n\nid: 5\ndata: not yet complete").end();
     assertThat(node.accept().after()).isEqualTo("4");
@@ -237,8 +238,8 @@ class EventStreamTest {
   void missing_events_are_reported_once() throws Exception {
     ReceivedEvents events = new ReceivedEvents(client(node.url()).events("old"));
     node.accept().event("9", "resync", new JsonObject().put("reason", "expired")).ready("9");
-    assertThat(events.next()).isEqualTo(new Resync("9", "expired"));
-    assertThat(events.next()).isEqualTo(new Ready("9"));
+    assertThat(events.next()).isEqualTo(new ResyncImpl("9", "expired"));
+    assertThat(events.next()).isEqualTo(new ReadyImpl("9"));
   }
 
   @Test
@@ -294,7 +295,7 @@ class EventStreamTest {
     events.next(Ready.class);
 
     open.event("2", "member", node.founding(bob, "Tea").put("standing", "member"));
-    GroupChange change = events.next(GroupChange.class);
+    GroupChangeImpl change = events.next(GroupChangeImpl.class);
     assertThat(change.op().title()).isEqualTo("Tea");
     assertThat(change.standing()).isEqualTo(Role.MEMBER);
 
@@ -308,10 +309,11 @@ class EventStreamTest {
             .put("hlc", Long.toString(5L << 16));
     open.event("3", "read", read);
     assertThat(events.next())
-        .isEqualTo(new ReadPosition("3", new Recipient.Peer(bob.address()), bob.address(), 77, 5));
+        .isEqualTo(
+            new ReadPositionImpl("3", new Recipient.Peer(bob.address()), bob.address(), 77, 5));
 
     open.event("4", "identity", RecordJson.identity(node.identity(bob, 1)));
-    assertThat(events.next(NewIdentity.class).identity().author()).isEqualTo(bob.address());
+    assertThat(events.next(NewIdentityImpl.class).identity().author()).isEqualTo(bob.address());
   }
 
   @Test

@@ -8,8 +8,8 @@ import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.junit5.VertxExtension;
@@ -68,7 +68,7 @@ class FailoverTest {
     return await(client(bob, node.url()).messages(toAlice, MessageFilter.latest(10)))
         .messages()
         .stream()
-        .map(Message::key)
+        .map(SignedMessage::key)
         .toList();
   }
 

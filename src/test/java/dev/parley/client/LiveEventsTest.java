@@ -3,11 +3,11 @@ package dev.parley.client;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.LiveEvent.GroupChange;
-import dev.parley.client.LiveEvent.NewIdentity;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Ready;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
@@ -62,15 +62,15 @@ class LiveEventsTest {
       assertThat(read.position()).isEqualTo(sent.hlc());
 
       await(bob.putIdentity(Bytes.of(new byte[] {7})));
-      assertThat(events.next(NewIdentity.class).identity().author()).isEqualTo(bob.address());
+      assertThat(events.next(NewIdentityImpl.class).identity().author()).isEqualTo(bob.address());
 
       Receipt group =
           await(bob.groups().create(ChatKind.GROUP, "Tea", Map.of(alice.address(), Role.MEMBER)));
-      GroupChange added = events.next(GroupChange.class);
+      GroupChangeImpl added = events.next(GroupChangeImpl.class);
       assertThat(added.op().chat()).isEqualTo(group.chat());
       assertThat(added.standing()).isEqualTo(Role.MEMBER);
       await(bob.groups().remove(group.chat(), alice.address()));
-      assertThat(events.next(GroupChange.class).standing()).isNull();
+      assertThat(events.next(GroupChangeImpl.class).standing()).isNull();
     }
   }
 }

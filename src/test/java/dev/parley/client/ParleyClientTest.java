@@ -17,6 +17,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -63,7 +64,7 @@ class ParleyClientTest {
   }
 
   private static List<String> texts(Future<MessagePage> page) {
-    return await(page).messages().stream().map(Message::text).toList();
+    return await(page).messages().stream().map(SignedMessage::text).toList();
   }
 
   @Test
@@ -79,7 +80,7 @@ class ParleyClientTest {
     MessagePage page = await(bob.messages(to(alice), MessageFilter.latest(10)));
     assertThat(page.rejected()).isEmpty();
     assertThat(page.messages()).hasSize(1);
-    Message message = page.messages().get(0);
+    SignedMessage message = page.messages().get(0);
     assertThat(message.text()).isEqualTo("hi, Bob 👋");
     assertThat(message.key()).isEqualTo(receipt.key());
     assertThat(message.author()).isEqualTo(alice.address());
@@ -97,7 +98,7 @@ class ParleyClientTest {
     Bytes control = Bytes.of(new byte[] {0, 1, -1});
     await(alice.send(to(bob), Draft.control(7, control), WriteConcern.ACCEPTED));
 
-    Message message = await(bob.messages(to(alice), MessageFilter.latest(1))).messages().get(0);
+    Message message = await(bob.recordPage(to(alice), MessageFilter.latest(1))).records().get(0);
     assertThat(message.type()).isEqualTo(7);
     assertThat(message.control()).isEqualTo(control);
   }
@@ -117,7 +118,7 @@ class ParleyClientTest {
     Bytes control = Bytes.of(new byte[] {42});
     await(alice.send(to(bob), Draft.of("both", 3, control), WriteConcern.ACCEPTED));
 
-    Message message = await(bob.messages(to(alice), MessageFilter.latest(1))).messages().get(0);
+    Message message = await(bob.recordPage(to(alice), MessageFilter.latest(1))).records().get(0);
     assertThat(message.text()).isEqualTo("both");
     assertThat(message.control()).isEqualTo(control);
   }

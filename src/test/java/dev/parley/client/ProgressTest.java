@@ -2,7 +2,7 @@ package dev.parley.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.LiveEvent.ReadPosition;
+import dev.parley.client.LiveEvents.ReadPositionImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import java.net.URI;
@@ -21,7 +21,7 @@ class ProgressTest {
 
   private void tell(int events) {
     for (int i = 0; i < events; i++) {
-      assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, ++position, 0))).isTrue();
+      assertThat(progress.isNew(new ReadPositionImpl("c", CHAT, BOB, ++position, 0))).isTrue();
     }
   }
 
@@ -56,6 +56,6 @@ class ProgressTest {
   @Test
   void an_older_read_position_is_ignored() {
     tell(3);
-    assertThat(progress.isNew(new ReadPosition("c", CHAT, BOB, 2, 0))).isFalse();
+    assertThat(progress.isNew(new ReadPositionImpl("c", CHAT, BOB, 2, 0))).isFalse();
   }
 }

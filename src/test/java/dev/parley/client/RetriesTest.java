@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -81,7 +81,7 @@ class RetriesTest {
     Hash id = await(client.send(bob, Draft.text("once"), WriteConcern.COMMITTED)).key();
 
     assertThat(await(client.messages(bob, MessageFilter.latest(10))).messages())
-        .extracting(Message::key)
+        .extracting(SignedMessage::key)
         .containsExactly(id);
   }
 

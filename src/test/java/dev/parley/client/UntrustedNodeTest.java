@@ -15,6 +15,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -90,7 +91,7 @@ class UntrustedNodeTest {
 
   private void assertRejected(JsonObject tampered, String reason) {
     MessagePage page = read(tampered, RecordJson.message(message("true")));
-    assertThat(page.messages()).extracting(Message::text).containsExactly("true");
+    assertThat(page.messages()).extracting(SignedMessage::text).containsExactly("true");
     assertThat(page.rejected()).hasSize(1);
     assertThat(page.rejected().get(0).reason()).contains(reason);
   }

@@ -37,10 +37,10 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Pieces;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -136,7 +136,7 @@ class ClusterTest {
 
   private static List<String> read(ParleyClient reader, Recipient with) {
     return await(reader.messages(with, MessageFilter.latest(50))).messages().stream()
-        .map(Message::text)
+        .map(SignedMessage::text)
         .toList();
   }
 

@@ -78,7 +78,7 @@ class HandBackTest {
       await(NetworkClient.of(ada).removeAlone(xaverKey.address()));
       List<MemberOp> ops = new ArrayList<>(await(ada.groups().ops(network.id())));
       ops.addAll(await(ada.groups().ops(group)));
-      List<Message> messages = await(ada.messages(chat, MessageFilter.latest(10))).messages();
+      List<Message> messages = await(ada.recordPage(chat, MessageFilter.latest(10))).records();
 
       network.stop("first");
       Restore.run(backup, null, network.data("restored"), BackupProgress.NONE);
@@ -114,7 +114,7 @@ class HandBackTest {
       network.converged();
       ParleyClient there = network.client(second, benKey);
       assertThat(await(there.groups().ops(group))).hasSize(5).isSubsetOf(ops);
-      assertThat(await(there.messages(chat, MessageFilter.latest(10))).messages())
+      assertThat(await(there.recordPage(chat, MessageFilter.latest(10))).records())
           .extracting(Message::signed)
           .containsExactly(messages.get(0).signed());
     }

@@ -27,7 +27,7 @@ import dev.parley.node.store.Verifier;
 import dev.parley.node.store.db.DirectoryDump;
 import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -125,7 +125,7 @@ class OldDirectoriesTest {
     assertThat(texts(dan, self)).containsExactly("until", "erases");
     MessageFilter toDan = MessageFilter.latest(10).addressedTo(SampleDirectory.DAN.address());
     assertThat(await(dan.messages(self, toDan)).messages())
-        .map(Message::text)
+        .map(SignedMessage::text)
         .containsExactly("to");
   }
 
@@ -145,7 +145,7 @@ class OldDirectoriesTest {
 
   private static List<String> texts(ParleyClient client, Recipient with) {
     return await(client.messages(with, MessageFilter.latest(10))).messages().stream()
-        .map(Message::text)
+        .map(SignedMessage::text)
         .toList();
   }
 

@@ -21,7 +21,7 @@ import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -103,7 +103,7 @@ class ParleyTest {
     return await(bob.messages(alice, MessageFilter.latest(10)).eventually(bob::close))
         .messages()
         .stream()
-        .map(Message::text)
+        .map(SignedMessage::text)
         .toList();
   }
 

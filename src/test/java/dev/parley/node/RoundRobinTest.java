@@ -22,9 +22,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -267,7 +267,7 @@ class RoundRobinTest {
 
   private static List<String> texts(ParleyClient reader, Recipient chat) {
     return await(reader.messages(chat, MessageFilter.latest(10))).messages().stream()
-        .map(Message::text)
+        .map(SignedMessage::text)
         .toList();
   }
 

@@ -25,8 +25,8 @@ import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedMessage;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
@@ -77,7 +77,7 @@ class ClientsTest {
   }
 
   private List<String> textsOfBob(MessageFilter filter) {
-    return bob.allMessages(toAlice, filter).map(Message::text).toList().blockingGet();
+    return bob.allMessages(toAlice, filter).map(SignedMessage::text).toList().blockingGet();
   }
 
   private static ChatClient withKeys(ParleyClient client) {

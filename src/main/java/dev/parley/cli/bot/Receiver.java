@@ -6,6 +6,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.chat.Answer;
@@ -128,7 +129,7 @@ final class Receiver {
       isInterrupted = false;
       checkAllGroups();
       return true;
-    } else if (event instanceof LiveEvent.GroupChange change && !change.isOfNetwork()) {
+    } else if (event instanceof GroupChangeImpl change && !change.isOfNetwork()) {
       check(change.op().chat());
       return true;
     }

@@ -9,6 +9,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
@@ -103,7 +104,7 @@ final class ChatFormat {
 
   /** Describes an event if it changes the members or settings of the given group. */
   Optional<String> groupChange(LiveEvent event, Recipient group) {
-    if (!(event instanceof LiveEvent.GroupChange change
+    if (!(event instanceof GroupChangeImpl change
         && new Recipient.Group(change.op().chat()).equals(group))) {
       return Optional.empty();
     } else if (change.standing() == null) {

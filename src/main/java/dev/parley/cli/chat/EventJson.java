@@ -2,11 +2,11 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.Checkpoint;
-import dev.parley.client.LiveEvent.GroupChange;
-import dev.parley.client.LiveEvent.NewIdentity;
 import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.chat.ChatEvent;
@@ -47,9 +47,9 @@ final class EventJson {
   }
 
   private static JsonObject other(JsonObject json, LiveEvent event, Address self) {
-    if (event instanceof GroupChange it) {
+    if (event instanceof GroupChangeImpl it) {
       return member(json.put("event", "member"), it);
-    } else if (event instanceof NewIdentity it) {
+    } else if (event instanceof NewIdentityImpl it) {
       return json.put("event", "identity").mergeIn(RecordJson.identity(it.identity()));
     } else if (event instanceof ReadPosition it) {
       return read(json.put("event", "read"), it, self);
@@ -69,7 +69,7 @@ final class EventJson {
     return json.put("event", "rejected").put("type", type).put("reason", reason);
   }
 
-  private static JsonObject member(JsonObject json, GroupChange change) {
+  private static JsonObject member(JsonObject json, GroupChangeImpl change) {
     MemberOp op = change.op();
     return json.put("chat_id", op.chat().toHex())
         .put("op_id", op.key().toHex())

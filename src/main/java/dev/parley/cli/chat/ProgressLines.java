@@ -2,6 +2,7 @@ package dev.parley.cli.chat;
 
 import dev.parley.cli.shell.Progress;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.files.FileProgress;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -28,6 +29,6 @@ final class ProgressLines {
                     now.stage().name().toLowerCase(Locale.ROOT),
                     file.title(),
                     now.percent(),
-                    Attachment.describe(now.total())));
+                    AttachmentImpl.describe(now.total())));
   }
 }

@@ -8,8 +8,10 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
+import dev.parley.client.chat.AnswerImpl;
 import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.ChatPageImpl;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
@@ -90,7 +92,7 @@ final class ReadCommand extends Command implements Runnable {
     return link.chat()
         .pinned(group.chat())
         .map(all -> all.stream().sorted(Comparator.reverseOrder()).toList())
-        .map(all -> new Answer<>(new ChatPage(all, List.of(), null, null, 0, true), null));
+        .map(all -> new AnswerImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
   }
 
   /** No other member can help a device that lacks the user's own secret. */

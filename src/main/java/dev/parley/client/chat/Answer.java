@@ -4,18 +4,18 @@ import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A page from the device's store, after an attempt to bring that up to date.
- *
- * @param failure why the node did not answer, or why its answer could not be stored; null if all
- *     went well
- */
+/** A page from the device's store, after an attempt to bring that up to date. */
 @Stable
 @NullMarked
-public record Answer<T>(T page, @Nullable Throwable failure) {
+public interface Answer<T> {
+
+  T page();
+
+  /** Why the node did not answer, or why its answer could not be stored; null if all went well. */
+  @Nullable Throwable failure();
 
   /** Whether the page has only what this device had before. */
-  public boolean isLocal() {
-    return failure != null;
+  default boolean isLocal() {
+    return failure() != null;
   }
 }

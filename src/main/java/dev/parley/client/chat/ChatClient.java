@@ -11,6 +11,8 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -392,7 +394,7 @@ public final class ChatClient {
   /** Checks the keys after each connection, and when the user's identity has changed. */
   private void requireKeys(LiveEvent event) {
     boolean isOwnIdentity =
-        event instanceof LiveEvent.NewIdentity it && it.identity().author().equals(address());
+        event instanceof NewIdentityImpl it && it.identity().author().equals(address());
     if ((isOwnIdentity || event instanceof LiveEvent.Ready)
         && await(client.keys().check().otherwiseEmpty()) instanceof KeyStatus.Elsewhere elsewhere) {
       throw elsewhere.toException();
@@ -688,7 +690,8 @@ public final class ChatClient {
   }
 
   private GroupDetails detailsOf(Hash chat, GroupState state) {
-    return GroupDetails.of(state, client.knownGroupOps(chat), address(), new Pins(reader, chat));
+    return GroupDetailsImpl.of(
+        state, client.knownGroupOps(chat), address(), new Pins(reader, chat));
   }
 
   /**
@@ -769,7 +772,7 @@ public final class ChatClient {
    * What a change has done to its group; empty if it has no effect, or if the user is not a member.
    */
   @Internal
-  public Future<Optional<GroupUpdate>> update(LiveEvent.GroupChange change) {
+  public Future<Optional<GroupUpdate>> update(GroupChangeImpl change) {
     MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()
         ? Future.succeededFuture(Optional.empty())

@@ -15,42 +15,57 @@ public sealed interface ChatEvent {
   @Nullable String cursor();
 
   /** A new message that people see, also one that the user wrote. */
-  record Received(@Nullable String cursor, ChatMessage message) implements ChatEvent {}
+  non-sealed interface Received extends ChatEvent {
+
+    ChatMessage message();
+  }
 
   /** A message that was unreadable when it was {@link Received}, now that its key has arrived. */
-  record Decrypted(@Nullable String cursor, ChatMessage message) implements ChatEvent {}
+  non-sealed interface Decrypted extends ChatEvent {
+
+    ChatMessage message();
+  }
 
   /** Keys have arrived that messages of a chat were waiting for. List these messages again. */
-  record KeysArrived(@Nullable String cursor, Recipient chat) implements ChatEvent {}
+  non-sealed interface KeysArrived extends ChatEvent {
+
+    Recipient chat();
+  }
 
   /**
    * A reaction, a vote, an edit, a delete, or the new timer of a dialog: see {@code
    * change.content()}. It counts, or its target is unknown here and it may count. Changes can
    * arrive in any order; {@link ChatClient#message} tells their result.
    */
-  record Changed(@Nullable String cursor, ChatMessage change) implements ChatEvent {}
+  non-sealed interface Changed extends ChatEvent {
+
+    ChatMessage change();
+  }
 
   /** A new control message between clients, which people do not see. */
-  record Control(@Nullable String cursor, ChatMessage message) implements ChatEvent {}
+  non-sealed interface Control extends ChatEvent {
+
+    ChatMessage message();
+  }
 
   /** The node sent a message whose author may not write in its group. */
-  record NotAllowed(@Nullable String cursor) implements ChatEvent {}
+  non-sealed interface NotAllowed extends ChatEvent {}
 
   /**
    * An event cannot be processed, and is skipped. While the node is away or busy, the stream waits
    * instead.
-   *
-   * @param chat where to look for what was missed; null if the event concerns no chat
    */
-  record Failed(@Nullable String cursor, @Nullable Recipient chat, Throwable cause)
-      implements ChatEvent {}
+  non-sealed interface Failed extends ChatEvent {
+
+    /** Where to look for what was missed; null if the event concerns no chat. */
+    @Nullable Recipient chat();
+
+    Throwable cause();
+  }
 
   /** Any event but a message: a change to a group, a read position, the state of the connection. */
-  record Other(LiveEvent event) implements ChatEvent {
+  non-sealed interface Other extends ChatEvent {
 
-    @Override
-    public @Nullable String cursor() {
-      return event.cursor();
-    }
+    LiveEvent event();
   }
 }

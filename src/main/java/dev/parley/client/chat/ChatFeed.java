@@ -7,10 +7,22 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.EventMapper;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.CheckpointImpl;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.chat.ChatEvents.ChangedImpl;
+import dev.parley.client.chat.ChatEvents.ControlImpl;
+import dev.parley.client.chat.ChatEvents.DecryptedImpl;
+import dev.parley.client.chat.ChatEvents.FailedImpl;
+import dev.parley.client.chat.ChatEvents.KeysArrivedImpl;
+import dev.parley.client.chat.ChatEvents.NotAllowedImpl;
+import dev.parley.client.chat.ChatEvents.OtherImpl;
+import dev.parley.client.chat.ChatEvents.ReceivedImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -98,7 +110,7 @@ final class ChatFeed {
       if (!(event instanceof LiveEvent.Interrupted)) {
         failures = 0;
       }
-      if (event instanceof LiveEvent.NewMessage it) {
+      if (event instanceof NewMessageImpl it) {
         givenUp.remove(it.chat());
       }
     } catch (RuntimeException failure) {
@@ -106,7 +118,7 @@ final class ChatFeed {
         throw failure;
       }
       failures = 0;
-      events = List.of(new ChatEvent.Failed(event.cursor(), chatOf(event), failure));
+      events = List.of(new FailedImpl(event.cursor(), chatOf(event), failure));
     }
     return orCheckpoint(events, event.cursor());
   }
@@ -137,12 +149,12 @@ final class ChatFeed {
   }
 
   private static Recipient chatOf(LiveEvent event) {
-    if (event instanceof LiveEvent.NewMessage it) {
+    if (event instanceof NewMessageImpl it) {
       return it.chat();
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return it.chat();
     }
-    return event instanceof LiveEvent.GroupChange it ? new Recipient.Group(it.op().chat()) : null;
+    return event instanceof GroupChangeImpl it ? new Recipient.Group(it.op().chat()) : null;
   }
 
   /** Hidden events must not let the cursor that the program has saved expire. */
@@ -152,16 +164,14 @@ final class ChatFeed {
       return events;
     }
     lastEventMs = nowMs;
-    return events.isEmpty()
-        ? List.of(new ChatEvent.Other(new LiveEvent.Checkpoint(cursor)))
-        : events;
+    return events.isEmpty() ? List.of(new OtherImpl(new CheckpointImpl(cursor))) : events;
   }
 
   private List<ChatEvent> convert(LiveEvent event) {
     await(client.note(event));
     missed.note(event);
     if (event instanceof LiveEvent.Interrupted) {
-      return List.of(new ChatEvent.Other(event));
+      return List.of(new OtherImpl(event));
     }
     await(devices.note(event));
     boolean isHidden = isHidden(event, reader.blocking());
@@ -179,21 +189,21 @@ final class ChatFeed {
         view.find(chat, message.id()).ifPresent(one -> tell(one, event.cursor(), events));
       }
     }
-    if (event instanceof LiveEvent.NewMessage it && !isHidden) {
+    if (event instanceof NewMessageImpl it && !isHidden) {
       tell(it, events);
     } else if (!isHidden && !(event instanceof LiveEvent.Checkpoint)) {
-      events.add(new ChatEvent.Other(event));
+      events.add(new OtherImpl(event));
     }
     return events;
   }
 
   private void store(LiveEvent event, boolean isHidden) {
-    if (event instanceof LiveEvent.NewMessage it
+    if (event instanceof NewMessageImpl it
         && !isHidden
         && !it.message().directive().isAddressed()) {
       reader.sync.arrived(it.chat(), it.message());
       fetchQuote(it.chat(), it.message().key());
-    } else if (event instanceof LiveEvent.GroupChange it) {
+    } else if (event instanceof GroupChangeImpl it) {
       reader.sync.arrived(it);
     } else if (event instanceof LiveEvent.ReadPosition it) {
       reader.sync.arrived(it);
@@ -217,13 +227,13 @@ final class ChatFeed {
   }
 
   private boolean isHidden(LiveEvent event, Blocking blocking) {
-    if (event instanceof LiveEvent.NewMessage it) {
+    if (event instanceof NewMessageImpl it) {
       return isHidden(it.chat(), it.message().author(), blocking);
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
     } else if (event instanceof LiveEvent.Typing it) {
       return isHidden(it, blocking);
-    } else if (event instanceof LiveEvent.GroupChange it && !it.isOfNetwork()) {
+    } else if (event instanceof GroupChangeImpl it && !it.isOfNetwork()) {
       Recipient group = new Recipient.Group(it.op().chat());
       if (it.op().target().equals(self)) {
         // A new membership has to be accepted again.
@@ -231,7 +241,7 @@ final class ChatFeed {
       }
       return blocking.hides(it.op()) || isHiddenGroup(group, it.op().author(), blocking);
     }
-    return event instanceof LiveEvent.NewIdentity it && blocking.hides(it.identity().author());
+    return event instanceof NewIdentityImpl it && blocking.hides(it.identity().author());
   }
 
   private boolean isHidden(LiveEvent.Typing typing, Blocking blocking) {
@@ -292,20 +302,20 @@ final class ChatFeed {
       ids.remove(id);
       // It may turn out to be another attempt of a text that was told.
       if (message != null && (message.id().equals(id) || told.put(message.id(), true) == null)) {
-        eventOf(message.withoutGap(), cursor, ChatEvent.Decrypted::new).ifPresent(events::add);
+        eventOf(message.withoutGap(), cursor, DecryptedImpl::new).ifPresent(events::add);
       }
     }
-    events.add(new ChatEvent.KeysArrived(cursor, chat));
+    events.add(new KeysArrivedImpl(cursor, chat));
   }
 
-  private void tell(LiveEvent.NewMessage arrived, List<ChatEvent> events) {
+  private void tell(NewMessageImpl arrived, List<ChatEvent> events) {
     Message record = arrived.message();
     if (record.directive().isAddressed() || missed.isOld(record)) {
       return;
     }
     StoreView view = reader.view();
     if (view.isByStranger(arrived.chat(), record.author(), record.hlc())) {
-      events.add(new ChatEvent.NotAllowed(arrived.cursor()));
+      events.add(new NotAllowedImpl(arrived.cursor()));
     } else {
       view.find(arrived.chat(), record.key())
           .ifPresent(message -> tell(message, arrived.cursor(), events));
@@ -322,7 +332,7 @@ final class ChatFeed {
           .put(message.id(), true);
     }
     if (message.isShown() || !message.read().awaitsKey()) {
-      eventOf(message.withoutGap(), cursor, ChatEvent.Received::new).ifPresent(events::add);
+      eventOf(message.withoutGap(), cursor, ReceivedImpl::new).ifPresent(events::add);
     }
   }
 
@@ -333,14 +343,14 @@ final class ChatFeed {
       ChatMessage message, String cursor, BiFunction<String, ChatMessage, ChatEvent> ifShown) {
     if (message.content().type().isChange()) {
       return reader.view().mayCount(message.chat(), message.posted())
-          ? Optional.of(new ChatEvent.Changed(cursor, message))
+          ? Optional.of(new ChangedImpl(cursor, message))
           : Optional.empty();
     } else if (!message.isShown()) {
-      return Optional.of(new ChatEvent.Control(cursor, message));
+      return Optional.of(new ControlImpl(cursor, message));
     }
     return Optional.of(
         message.content() instanceof Content.Timer
-            ? new ChatEvent.Changed(cursor, message)
+            ? new ChangedImpl(cursor, message)
             : ifShown.apply(cursor, message));
   }
 }

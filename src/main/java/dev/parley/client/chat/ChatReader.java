@@ -169,7 +169,7 @@ final class ChatReader {
     CatchUp pass = caughtUp.get();
     if (pass == null) {
       eraseExpired();
-      return new Answer<>(
+      return new AnswerImpl<>(
           storedPage(chat, view().rows(chat, range, limit), false, List.of()), failure);
     }
     eraseDue();
@@ -186,13 +186,13 @@ final class ChatReader {
       isWhole = true;
     }
     boolean hasMore = rows.end() != null && !pass.covers(range.from()) && !range.oldestFirst();
-    return new Answer<>(
+    return new AnswerImpl<>(
         storedPage(chat, hasMore ? rows.withMore() : rows, isWhole, pass.rejected()), null);
   }
 
   private ChatPage storedPage(
       Recipient chat, StoreView.Rows rows, boolean hasAllChanges, List<Rejected> rejected) {
-    return new ChatPage(
+    return new ChatPageImpl(
         rows.all(),
         Stream.concat(rejected.stream(), rows.strangers().stream()).toList(),
         rows.hasMore() ? rows.end().toString() : null,

@@ -11,6 +11,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.Results.SentImpl;
 import dev.parley.client.Retries;
 import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
@@ -383,7 +384,7 @@ final class ChatWriter {
                           0,
                           SendConditions.NONE,
                           check.andThen(onSigned))
-                      .map(receipt -> new Sent(receipt, false, false, List.of())));
+                      .map(receipt -> new SentImpl(receipt, false, false, List.of())));
     }
     Map<Boolean, List<Hash>> byShared =
         targets.stream()
@@ -400,7 +401,7 @@ final class ChatWriter {
 
   private Sent setTimer(Recipient chat, Content.Timer timer, Consumer<Message> check) {
     if (!(chat instanceof Recipient.Peer dialog)) {
-      return new Sent(
+      return new SentImpl(
           await(client.plain().groups().setTimer(chat.chat(self), timer.duration())),
           false,
           false,

@@ -90,8 +90,8 @@ final class ContinuedDialogs {
     List<ChatPage> pages = parts.stream().map(Answer::page).toList();
     List<ChatMessage> all = pages.stream().flatMap(page -> page.all().stream()).toList();
     String next = pages.get(pages.size() - 1).next();
-    return new Answer<>(
-        new ChatPage(
+    return new AnswerImpl<>(
+        new ChatPageImpl(
             all,
             pages.stream().flatMap(page -> page.rejected().stream()).toList(),
             next == null && hasMoreParts ? all.get(all.size() - 1).position().toString() : next,

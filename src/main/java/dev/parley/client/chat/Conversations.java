@@ -3,6 +3,8 @@ package dev.parley.client.chat;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.ConversationImpl;
+import dev.parley.client.Results.ConversationPageImpl;
 import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.store.ChatStorage;
@@ -81,8 +83,8 @@ final class Conversations {
       reader.eraseDue();
     }
     rows.sort(Comparator.comparingLong(this::timeOf).reversed());
-    return new Answer<>(
-        new ConversationPage(rows, left.hasNext() ? last.place.toString() : null), failure);
+    return new AnswerImpl<>(
+        new ConversationPageImpl(rows, left.hasNext() ? last.place.toString() : null), failure);
   }
 
   private void fetch(Listing listing, InboxFilter only, boolean isFirstPage) {
@@ -189,7 +191,7 @@ final class Conversations {
       storage.shared().addReturn(with, settings, view.nowMs);
     }
     return Optional.of(
-        row.last() == null && row.peer() != null ? row.withLastHlc(placed.place.hlc()) : row);
+        row.last() == null && row.peer() != null ? withLastHlc(row, placed.place.hlc()) : row);
   }
 
   /** Tells the user's other devices which chats are accepted, since nodes forget that. */
@@ -205,5 +207,20 @@ final class Conversations {
       }
     }
     storage.shared().addAccepted(accepted, view.nowMs);
+  }
+
+  private static Conversation withLastHlc(Conversation row, long hlc) {
+    return new ConversationImpl(
+        row.chat(),
+        row.kind(),
+        row.peer(),
+        row.title(),
+        row.accepted(),
+        hlc,
+        row.last(),
+        row.unread(),
+        row.unreadCapped(),
+        row.readPosition(),
+        row.peerRead());
   }
 }

@@ -5,6 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
@@ -45,7 +46,7 @@ final class LinkCleaner {
   }
 
   void note(LiveEvent event) {
-    if (event instanceof LiveEvent.GroupChange change) {
+    if (event instanceof GroupChangeImpl change) {
       isAdmin.put(change.op().chat(), change.standing() == Role.ADMIN);
     } else if (event instanceof LiveEvent.Ready) {
       // The stream may have missed a change of role.

@@ -5,6 +5,9 @@ import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.ConversationImpl;
+import dev.parley.client.Results.PreviewImpl;
+import dev.parley.client.Results.RejectedImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.ChatFacts;
@@ -12,7 +15,6 @@ import dev.parley.client.conversation.Gaps;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
-import dev.parley.client.conversation.Votes;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.store.ChatStorage;
@@ -130,8 +132,8 @@ final class StoreView {
   private Quote quote(Recipient chat, Hash id) {
     FullMessage original = history.find(chat.chat(self), id);
     return original == null || !isVisible(chat, original)
-        ? Quote.unknown(id)
-        : Quote.of(original.posted(), original.view(facts(chat), nowMs));
+        ? QuoteImpl.unknown(id)
+        : QuoteImpl.of(original.posted(), original.view(facts(chat), nowMs));
   }
 
   /** Only a text that the device would have got, if the node had it, is missing. */
@@ -193,7 +195,7 @@ final class StoreView {
       boolean isOfShownKind = message.attempts().get(0).isShown();
       if (isByStranger(chat, posted.author(), posted.hlc())) {
         strangers.add(
-            new Rejected(
+            new RejectedImpl(
                 posted.id().toHex(), "its author " + posted.author() + " may not write here"));
       } else if (isOfShownKind && !posted.author().equals(self)) {
         readPosition = Math.max(readPosition, posted.hlc());
@@ -255,7 +257,7 @@ final class StoreView {
     List<ChatMessage> page = found.stream().limit(filter.limit()).toList();
     String next =
         page.size() < found.size() ? page.get(page.size() - 1).position().toString() : null;
-    return new ChatPage(page, List.of(), next, null, 0, false);
+    return new ChatPageImpl(page, List.of(), next, null, 0, false);
   }
 
   private boolean matches(Recipient chat, FullMessage message, SearchWords wanted) {
@@ -296,7 +298,7 @@ final class StoreView {
         change.content() instanceof Content.Reaction it && it.emoji().isEmpty()
             || change.content() instanceof Content.Vote vote
                 && vote.options().isEmpty()
-                && !after.votes().equals(Votes.NONE);
+                && !after.votes().byOption().isEmpty();
     return after.state() == MessageView.State.SHOWN && (takesBack || !after.equals(before));
   }
 
@@ -328,7 +330,7 @@ final class StoreView {
     GroupState group = facts(with).group();
     FullMessage newest = newest(with);
     int unread = unread(chat);
-    return new Conversation(
+    return new ConversationImpl(
         with.chat(self),
         group == null ? chat.kind : group.group().kind(),
         with instanceof Recipient.Peer peer ? peer.address() : null,
@@ -354,7 +356,7 @@ final class StoreView {
               ? text.toDraft()
               : Draft.of(message.read().message());
     }
-    return new Preview(
+    return new PreviewImpl(
         posted.id(),
         posted.author(),
         posted.ts(),

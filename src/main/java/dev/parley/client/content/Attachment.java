@@ -1,251 +1,62 @@
 package dev.parley.client.content;
 
-import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.base.Utf8;
-import dev.parley.base.VisibleCharacters;
-import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Pieces;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The description of a file that is attached to a message. All of it is its author's claim.
- *
- * @param key decrypts the pieces of the file
- * @param id names the file, together with the message's author
- * @param size in bytes, before encryption
- * @param width of a picture or video, otherwise 0
- * @param height of a picture or video, otherwise 0
- * @param milliseconds the duration of a video or sound, 1 if it is unknown; otherwise 0
- * @param preview the ThumbHash of a picture or video, or the levels of a sound; may be empty
- * @param name without paths, and without characters that hide or reverse text; may be empty
- * @param thumbnail a small copy of a picture, which is fetched like any file; null if there is none
- */
+/** The description of a file that is attached to a message. All of it is its author's claim. */
 @Stable
 @NullMarked
-public record Attachment(
-    Bytes key,
-    Hash id,
-    long size,
-    int width,
-    int height,
-    long milliseconds,
-    Bytes preview,
-    String name,
-    @Nullable Attachment thumbnail) {
+public interface Attachment {
 
   /** The largest file that the format allows, in bytes. A network may allow less. */
-  public static final long MAX_BYTES = (long) Pieces.MAX_PIECES * Pieces.SLICE_BYTES;
+  long MAX_BYTES = (long) Pieces.MAX_PIECES * Pieces.SLICE_BYTES;
 
   /** The most files that one message can have. */
-  public static final int MAX_FILES = 32;
+  int MAX_FILES = 32;
 
-  private static final int KEY_BYTES = 32;
-  private static final int ITEM = 3;
-  private static final int FIXED = 77;
-  private static final int MAX_PREVIEW = 32;
-  private static final int MAX_NAME = 146;
-  private static final int MAX_SIDE = 0xffff;
-  private static final long MAX_DURATION_MS = 0xffff_ffffL;
+  /** The key that decrypts the pieces of the file. */
+  Bytes key();
 
-  private static final int THUMBNAIL_ITEM = 4;
-  private static final int THUMBNAIL_ITEM_BYTES = 98;
-  private static final int MAX_THUMBNAIL_BYTES = 0xffff;
+  /** Names the file, together with the message's author. */
+  Hash id();
 
-  /** A long name keeps this many characters at its end, to preserve the file extension. */
-  private static final int KEPT_END = 12;
+  /** The size in bytes, before encryption. */
+  long size();
 
-  private static final String NOT_IN_NAMES = "/\\:*?\"<>|";
-  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
-  private static final Pattern OUTSIDE = Pattern.compile("^[. ]+|[. ]+$");
+  /** The width of a picture or video, otherwise 0. */
+  int width();
 
-  /** Cleans and shortens the name, and throws {@link Malformed} if another field is invalid. */
-  public Attachment {
-    if (size < 1 || size > MAX_BYTES) {
-      throw new Malformed("size", "must be 1 to " + MAX_BYTES + " bytes");
-    } else if (key.length() != KEY_BYTES) {
-      throw new Malformed("key", "must be " + KEY_BYTES + " bytes");
-    } else if (Math.min(width, height) < 0 || Math.max(width, height) > MAX_SIDE) {
-      throw new Malformed("width and height", "must be 0 to " + MAX_SIDE);
-    } else if (milliseconds < 0 || milliseconds > MAX_DURATION_MS) {
-      throw new Malformed("milliseconds", "must be 0 to " + MAX_DURATION_MS);
-    } else if (preview.length() > MAX_PREVIEW) {
-      throw new Malformed("preview", "must be at most " + MAX_PREVIEW + " bytes");
-    } else if (thumbnail != null && thumbnail.size > MAX_THUMBNAIL_BYTES) {
-      throw new Malformed("thumbnail", "must have at most 65535 bytes");
-    }
-    name = clean(shortened(clean(name)));
-  }
+  /** The height of a picture or video, otherwise 0. */
+  int height();
 
-  /** A file without a thumbnail. */
-  public Attachment(
-      Bytes key,
-      Hash id,
-      long size,
-      int width,
-      int height,
-      long milliseconds,
-      Bytes preview,
-      String name) {
-    this(key, id, size, width, height, milliseconds, preview, name, null);
-  }
+  /** The duration of a video or sound, 1 if it is unknown; otherwise 0. */
+  long milliseconds();
 
-  /** The files in the control of a message with text. Malformed ones are left out. */
-  public static List<Attachment> in(Bytes control) {
-    List<Item> items = Item.all(control);
+  /** The ThumbHash of a picture or video, or the levels of a sound; may be empty. */
+  Bytes preview();
 
-    List<Item> thumbnails =
-        items.stream().filter(item -> item.type() == THUMBNAIL_ITEM).limit(MAX_FILES).toList();
-    return items.stream()
-        .filter(item -> item.type() == ITEM)
-        .limit(MAX_FILES)
-        .flatMap(item -> read(item).stream())
-        .map(file -> file.withThumbnail(thumbnails))
-        .toList();
-  }
+  /** The file name, without paths or characters that hide or reverse text; may be empty. */
+  String name();
 
-  /** With the thumbnail of the first valid item that names this file. */
-  private Attachment withThumbnail(List<Item> items) {
-    for (Item item : items) {
-      ByteBuffer in = ByteBuffer.wrap(item.value().view());
-      if (in.remaining() != THUMBNAIL_ITEM_BYTES || !Hash.of(take(in, Hash.LENGTH)).equals(id)) {
-        continue;
-      }
-      Bytes itsKey = Bytes.of(take(in, KEY_BYTES));
-      Hash itsId = Hash.of(take(in, Hash.LENGTH));
-      int itsSize = Short.toUnsignedInt(in.getShort());
-      if (itsSize > 0) {
-        Attachment small = new Attachment(itsKey, itsId, itsSize, 0, 0, 0, Bytes.EMPTY, "");
-        return new Attachment(key, id, size, width, height, milliseconds, preview, name, small);
-      }
-    }
-    return this;
-  }
-
-  /** The ids of all that the nodes store for it: the file, and its thumbnail. */
-  public Stream<Hash> storedIds() {
-
-    return thumbnail == null ? Stream.of(id) : Stream.of(id, thumbnail.id);
-  }
-
-  private static Optional<Attachment> read(Item item) {
-    ByteBuffer in = ByteBuffer.wrap(item.value().view());
-    try {
-      return Optional.of(read(in));
-    } catch (Malformed e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Attachment read(ByteBuffer in) {
-    require(in.remaining() >= FIXED);
-    Bytes key = Bytes.of(take(in, KEY_BYTES));
-    Hash id = Hash.of(take(in, Hash.LENGTH));
-    long size = Integer.toUnsignedLong(in.getInt());
-    int width = Short.toUnsignedInt(in.getShort());
-    int height = Short.toUnsignedInt(in.getShort());
-    long milliseconds = Integer.toUnsignedLong(in.getInt());
-    Bytes preview = Bytes.of(take(in, Byte.toUnsignedInt(in.get())));
-    require(in.remaining() <= MAX_NAME);
-    return new Attachment(key, id, size, width, height, milliseconds, preview, name(in));
-  }
-
-  private static void require(boolean isValid) {
-    if (!isValid) {
-      throw new Malformed("file", "has a field of a wrong length");
-    }
-  }
-
-  private static byte[] take(ByteBuffer in, int length) {
-    require(length <= in.remaining());
-    byte[] bytes = new byte[length];
-    in.get(bytes);
-    return bytes;
-  }
-
-  private static String name(ByteBuffer in) {
-    return Utf8.decode(in.array(), in.position(), in.remaining(), "name");
-  }
-
-  /** Encodes this attachment as an item for the control of a message. */
-  public Bytes toControl() {
-
-    byte[] end = name.getBytes(StandardCharsets.UTF_8);
-    ByteBuffer value = ByteBuffer.allocate(FIXED + preview.length() + end.length);
-    value.put(key.view()).put(id.view()).putInt((int) size);
-    value.putShort((short) width).putShort((short) height).putInt((int) milliseconds);
-    value.put((byte) preview.length()).put(preview.view()).put(end);
-    return new Item(ITEM, Bytes.of(value.array())).encode();
-  }
-
-  /** The item of its thumbnail, if it has one. */
-  Optional<Item> thumbnailItem() {
-    if (thumbnail == null) {
-      return Optional.empty();
-    }
-    ByteBuffer value = ByteBuffer.allocate(THUMBNAIL_ITEM_BYTES).put(id.view());
-    value.put(thumbnail.key.view()).put(thumbnail.id.view()).putShort((short) thumbnail.size);
-    return Optional.of(new Item(THUMBNAIL_ITEM, Bytes.of(value.array())));
-  }
-
-  private static String shortened(String name) {
-    StringBuilder letters = new StringBuilder(name);
-    while (letters.toString().getBytes(StandardCharsets.UTF_8).length > MAX_NAME) {
-      int count = letters.codePointCount(0, letters.length());
-      int at = letters.offsetByCodePoints(0, count - KEPT_END - 1);
-      letters.delete(at, letters.offsetByCodePoints(at, 1));
-    }
-    return letters.toString();
-  }
-
-  /** Sanitizes a name, so that it is safe to display and to use as a file name. */
-  public static String clean(String name) {
-    StringBuilder safe = new StringBuilder();
-    name.codePoints()
-        .map(
-            point ->
-                VisibleCharacters.contains(point) && NOT_IN_NAMES.indexOf(point) < 0 ? point : ' ')
-        .forEach(safe::appendCodePoint);
-    return OUTSIDE.matcher(SPACES.matcher(safe).replaceAll(" ")).replaceAll("");
-  }
+  /** A small copy of a picture, which is fetched like any file; null if there is none. */
+  @Nullable Attachment thumbnail();
 
   /** The name and the size, for people: "[harbour.png, 213 KB]". */
-  public String label() {
-    return "[" + title() + ", " + describe(size) + "]";
+  default String label() {
+    return "[" + title() + ", " + AttachmentImpl.describe(size()) + "]";
   }
 
   /** Its name, or what it claims to be if it has none. */
-  public String title() {
-    if (!name.isEmpty()) {
-      return name;
-    } else if (milliseconds > 0) {
-      return width > 0 ? "video" : "voice message";
+  default String title() {
+    if (!name().isEmpty()) {
+      return name();
+    } else if (milliseconds() > 0) {
+      return width() > 0 ? "video" : "voice message";
     }
-    return width > 0 ? "picture" : "file";
-  }
-
-  /** A number of bytes, for people: "213 KB", "1.4 MB". */
-  public static String describe(long bytes) {
-    if (bytes <= 999_000) {
-      return (bytes + 999) / 1_000 + " KB";
-    }
-    boolean isLarge = bytes >= 1_000_000_000;
-    long tenths = Math.max(10, bytes / (isLarge ? 100_000_000 : 100_000));
-    return tenths / 10 + "." + tenths % 10 + (isLarge ? " GB" : " MB");
-  }
-
-  /** Omits the key, which a log must not contain. */
-  @Override
-  public String toString() {
-    return label();
+    return width() > 0 ? "picture" : "file";
   }
 }

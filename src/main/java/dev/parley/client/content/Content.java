@@ -194,7 +194,7 @@ public sealed interface Content {
       if (fields.control().isEmpty()) {
         return Optional.of(of(fields.text()));
       }
-      List<Attachment> files = Attachment.in(fields.control());
+      List<Attachment> files = AttachmentImpl.in(fields.control());
       if (fields.text().isEmpty() && files.isEmpty()) {
         return Optional.empty();
       }

@@ -172,8 +172,8 @@ final class ContentItems {
   }
 
   void addFiles(List<Attachment> files) {
-    files.forEach(file -> items.addAll(Item.all(file.toControl())));
-    files.forEach(file -> file.thumbnailItem().ifPresent(items::add));
+    files.forEach(file -> items.addAll(Item.all(AttachmentImpl.toControl(file))));
+    files.forEach(file -> AttachmentImpl.thumbnailItem(file).ifPresent(items::add));
   }
 
   ContentItems addTimer(Duration timer) {

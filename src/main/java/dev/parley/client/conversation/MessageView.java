@@ -56,7 +56,7 @@ public record MessageView(
       Posted message, Collection<Posted> changes, ChatFacts facts, long now) {
     if (!message.isText()) {
       return new MessageView(
-          State.SHOWN, message.content(), null, 0, Reactions.NONE, Votes.NONE, false, 0, 0);
+          State.SHOWN, message.content(), null, 0, ReactionsImpl.NONE, VotesImpl.NONE, false, 0, 0);
     }
     Posted.Erased erased = message.erased();
     long disappearsAt = message.disappearsAt();
@@ -124,7 +124,7 @@ public record MessageView(
 
   private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {
     return new MessageView(
-        state, NOTHING, admin, 0, Reactions.NONE, Votes.NONE, false, disappearsAt, eraseAt);
+        state, NOTHING, admin, 0, ReactionsImpl.NONE, VotesImpl.NONE, false, disappearsAt, eraseAt);
   }
 
   private static MessageView shown(
@@ -135,8 +135,8 @@ public record MessageView(
           message.content(),
           null,
           0,
-          Reactions.NONE,
-          Votes.NONE,
+          ReactionsImpl.NONE,
+          VotesImpl.NONE,
           false,
           disappearsAt,
           disappearsAt);
@@ -153,8 +153,8 @@ public record MessageView(
     }
     boolean mentionsUser =
         !message.author().equals(facts.self()) && text.markup().mentions(facts.self());
-    Reactions reactions = Reactions.of(message, changes, facts);
-    Votes votes = poll == null ? Votes.NONE : Votes.of(message, poll, changes, facts);
+    Reactions reactions = ReactionsImpl.of(message, changes, facts);
+    Votes votes = poll == null ? VotesImpl.NONE : VotesImpl.of(message, poll, changes, facts);
     long editedAt = edit == null ? 0 : edit.ts();
     return new MessageView(
         State.SHOWN,

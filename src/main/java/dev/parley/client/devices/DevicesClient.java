@@ -5,6 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
@@ -101,7 +102,7 @@ public final class DevicesClient {
 
   /** Takes what an event says about the map. Wait for it, so that a block hides the next event. */
   public Future<Void> note(LiveEvent event) {
-    if (event instanceof LiveEvent.NewMessage arrived) {
+    if (event instanceof NewMessageImpl arrived) {
       return procedures.run(() -> exchange.take(List.of(arrived.message())));
     } else if (event instanceof LiveEvent.Ready) {
       exchange.askForCheck();

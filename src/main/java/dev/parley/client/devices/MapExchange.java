@@ -3,9 +3,9 @@ package dev.parley.client.devices;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.MessageFilter;
-import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -155,9 +155,9 @@ final class MapExchange {
     long newest = 0;
     MessageFilter filter = first;
     for (int left = MAX_PAGES; left > 0 && filter != null; left--) {
-      MessagePage page = await(plain.messages(dialog, filter));
-      take(page.messages());
-      newest = page.messages().stream().mapToLong(Message::hlc).reduce(newest, Math::max);
+      MessagePageImpl page = await(plain.recordPage(dialog, filter));
+      take(page.records());
+      newest = page.records().stream().mapToLong(Message::hlc).reduce(newest, Math::max);
       filter = page.next() == null ? null : filter.next(page.next());
     }
     return newest;

@@ -5,13 +5,18 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.MemberPageImpl;
+import dev.parley.client.Results.MessagePageImpl;
+import dev.parley.client.Results.SentImpl;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PaddedContent;
@@ -156,7 +161,7 @@ public final class EncryptedClient {
         () -> {
           VerifiedGroup group = groups.readComplete(chat);
           List<MemberPage.Member> all = group.members(readPositions(chat, group.members().size()));
-          return new MemberPage(chat, group.kind(), group.title(), group.heads(), all, null);
+          return new MemberPageImpl(chat, group.kind(), group.title(), group.heads(), all, null);
         });
   }
 
@@ -211,7 +216,7 @@ public final class EncryptedClient {
           Draft content = MessageSender.withEnd(draft, client.nowMs());
           Receipt receipt =
               await(client.send(to, content, concern, 0, SendConditions.NONE, onSigned));
-          return new Sent(receipt, false, false, List.of());
+          return new SentImpl(receipt, false, false, List.of());
         });
   }
 
@@ -314,9 +319,9 @@ public final class EncryptedClient {
     return procedures.call(
         () -> {
           await(keys.status());
-          MessagePage page = await(client.messages(with, filter));
+          MessagePageImpl page = await(client.recordPage(with, filter));
           roster.find();
-          MessageReader.Opened opened = reader.read(with, page.messages());
+          MessageReader.Opened opened = reader.read(with, page.records());
           return new ReadPage(page, opened.messages(), opened.strangers());
         });
   }
@@ -484,7 +489,7 @@ public final class EncryptedClient {
    */
   public Future<Void> note(LiveEvent event) {
     exchange.note(event);
-    if (event instanceof LiveEvent.GroupChange change) {
+    if (event instanceof GroupChangeImpl change) {
       groups.forget(change.op().chat());
       if (change.isOfNetwork()) {
         roster.forget();
@@ -492,12 +497,12 @@ public final class EncryptedClient {
     } else if (event instanceof LiveEvent.Ready) {
       roster.forget();
       keys.publishEventually();
-    } else if (event instanceof LiveEvent.NewMessage it && it.message().directive().isAddressed()) {
+    } else if (event instanceof NewMessageImpl it && it.message().directive().isAddressed()) {
       return procedures.run(() -> exchange.arrived(it.chat(), it.message()));
-    } else if (event instanceof LiveEvent.NewMessage) {
+    } else if (event instanceof NewMessageImpl) {
       // Its author may be the new key of somebody who is blocked.
       return procedures.run(roster::find);
-    } else if (event instanceof LiveEvent.NewIdentity changed) {
+    } else if (event instanceof NewIdentityImpl changed) {
       Identity identity = changed.identity();
       return identity.author().equals(client.address())
           ? keys.check().mapEmpty()

@@ -4,9 +4,9 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -134,7 +134,7 @@ final class GrantReader {
 
   private List<Message> nextPage(Recipient with, Search search) {
     MessageFilter range = search.unread.element();
-    MessagePage page = await(client.messages(with, range));
+    MessagePageImpl page = await(client.recordPage(with, range));
     search.unread.pop();
     if (page.next() != null) {
       search.unread.push(
@@ -143,10 +143,10 @@ final class GrantReader {
               .withTimeRange(range.fromMs(), Long.MAX_VALUE)
               .addressedTo(client.address()));
     }
-    for (Message grant : page.messages()) {
+    for (Message grant : page.records()) {
       search.newestMs = Math.max(search.newestMs, Hlc.physicalMs(grant.hlc()));
     }
-    return page.messages();
+    return page.records();
   }
 
   private Keyring withoutExpired(Keyring ring) {

@@ -181,7 +181,7 @@ final class KeyGiver {
     MessageFilter since =
         MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS).addressedTo(one.asker);
     Audience audience = audiences.forReading(chat);
-    return await(client.messages(chat, since)).messages().stream()
+    return await(client.recordPage(chat, since)).records().stream()
         .filter(grant -> isAnswer(grant, one.asker, one.hlc))
         .map(Message::author)
         .filter(author -> !author.equals(client.address()))

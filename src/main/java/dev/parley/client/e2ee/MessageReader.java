@@ -8,6 +8,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.RejectedImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
@@ -51,7 +52,7 @@ final class MessageReader {
 
   /** Reads a chat's newest page for its keys and its key requests. */
   void readNewest(Recipient with) {
-    read(with, await(client.messages(with, MessageFilter.latest(NEWEST_PAGE))).messages());
+    read(with, await(client.recordPage(with, MessageFilter.latest(NEWEST_PAGE))).records());
   }
 
   /** Only the messages that count have an effect on the exchange of keys. */
@@ -92,7 +93,7 @@ final class MessageReader {
   }
 
   private static Rejected reject(Message message) {
-    return new Rejected(
+    return new RejectedImpl(
         message.key().toHex(), "its author " + message.author() + " may not write here");
   }
 

@@ -11,6 +11,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.Results.SentImpl;
 import dev.parley.client.Sent;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
@@ -108,7 +109,7 @@ final class MessageSender {
       Receipt receipt = lost == null ? post(to) : postAgain(to);
       Keyring.Use use = new Keyring.Use(key.id(audience.chat()), client.address(), receipt.ts());
       exchange.keyrings.note(audience, List.of(use));
-      return new Sent(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
+      return new SentImpl(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
     }
 
     /** A message that is too long fails here, before a key is made for it. */

@@ -2,6 +2,7 @@ package dev.parley.client.e2ee;
 
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.MemberPage.Member;
+import dev.parley.client.Results.MemberImpl;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -111,10 +112,10 @@ record VerifiedGroup(GroupState state, History history) {
     boolean isJoin = state.limitedOps().contains(origin.place().op());
     if (state.group().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
       // Neither the open link nor the node is somebody who has invited the user.
-      return new Member(user, its.role(), its.since(), user, null, rank, read);
+      return new MemberImpl(user, its.role(), its.since(), user, null, rank, read);
     }
     Address inviter = isJoin ? makers.get(origin.by()) : null;
-    return new Member(user, its.role(), its.since(), origin.by(), inviter, rank, read);
+    return new MemberImpl(user, its.role(), its.since(), origin.by(), inviter, rank, read);
   }
 
   private static void addIf(boolean condition, Address user, SortedSet<Address> members) {

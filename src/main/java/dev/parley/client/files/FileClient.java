@@ -9,6 +9,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.DeviceStore;
@@ -128,7 +129,7 @@ public final class FileClient {
 
   /** Makes all nodes delete files that the user has sent to a chat. That frees their quota. */
   public Future<Void> withdraw(Recipient chat, List<Attachment> files) {
-    List<Hash> ids = files.stream().flatMap(Attachment::storedIds).toList();
+    List<Hash> ids = files.stream().flatMap(AttachmentImpl::storedIds).toList();
     return client.procedures().run(() -> ids.forEach(id -> uploader.withdraw(chat, id)));
   }
 

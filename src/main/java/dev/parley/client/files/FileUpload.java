@@ -3,6 +3,7 @@ package dev.parley.client.files;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.media.Picture;
 import dev.parley.client.media.PictureMetadata;
@@ -60,7 +61,8 @@ public final class FileUpload {
   private FileUpload(String name, Slices content, @Nullable Path path, int width, int height) {
     this.content = content;
     this.path = path;
-    description = new Attachment(NO_ID, NO_ID, content.size(), width, height, 0, Bytes.EMPTY, name);
+    description =
+        new AttachmentImpl(NO_ID, NO_ID, content.size(), width, height, 0, Bytes.EMPTY, name);
   }
 
   /**
@@ -148,7 +150,7 @@ public final class FileUpload {
       throw new FileException(
           Reason.TOO_LARGE,
           "%s is a picture of more than %s, whose metadata cannot be removed; put it in an archive"
-              .formatted(name, Attachment.describe(MAX_PICTURE_BYTES)));
+              .formatted(name, AttachmentImpl.describe(MAX_PICTURE_BYTES)));
     }
     return content.readAll();
   }
@@ -165,7 +167,7 @@ public final class FileUpload {
     return new FileException(
         Reason.TOO_LARGE,
         "%s is too large: a file may have at most %s (%d bytes)"
-            .formatted(name, Attachment.describe(limit), limit));
+            .formatted(name, AttachmentImpl.describe(limit), limit));
   }
 
   /**
@@ -175,7 +177,8 @@ public final class FileUpload {
   public FileUpload describedAs(int width, int height, long milliseconds, Bytes preview) {
     Attachment old = description;
     description =
-        new Attachment(NO_ID, NO_ID, old.size(), width, height, milliseconds, preview, old.name());
+        new AttachmentImpl(
+            NO_ID, NO_ID, old.size(), width, height, milliseconds, preview, old.name());
     return this;
   }
 
@@ -212,12 +215,12 @@ public final class FileUpload {
 
   Attachment file(Bytes key, Hash id) {
     Attachment it = description;
-    return new Attachment(
+    return new AttachmentImpl(
         key, id, it.size(), it.width(), it.height(), it.milliseconds(), it.preview(), it.name());
   }
 
   void report(FileProgress.Stage stage, long done) {
-    listener.accept(new FileProgress(stage, done, content.size()));
+    listener.accept(new FileProgressImpl(stage, done, content.size()));
   }
 
   void requireWanted() {

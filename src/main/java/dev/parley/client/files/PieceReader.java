@@ -93,7 +93,7 @@ final class PieceReader {
   }
 
   void report(long done, long total) {
-    download.listener.accept(new FileProgress(Stage.FETCHING, done, total));
+    download.listener.accept(new FileProgressImpl(Stage.FETCHING, done, total));
   }
 
   /** Ends the retries of the pieces that are still in flight. */

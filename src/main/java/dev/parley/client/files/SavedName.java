@@ -1,6 +1,7 @@
 package dev.parley.client.files;
 
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -43,6 +44,6 @@ final class SavedName {
   /** Cleans the name again, because decomposing a sign can give a forbidden character. */
   static String ascii(String name) {
     String plain = ACCENTS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
-    return Attachment.clean(NOT_ASCII.matcher(plain).replaceAll("_"));
+    return AttachmentImpl.clean(NOT_ASCII.matcher(plain).replaceAll("_"));
   }
 }

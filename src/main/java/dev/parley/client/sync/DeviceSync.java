@@ -8,6 +8,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -253,7 +254,7 @@ public final class DeviceSync {
   }
 
   /** Stores an op that has come as an event. In an accepted group, it fetches the op's past. */
-  public void arrived(LiveEvent.GroupChange change) {
+  public void arrived(GroupChangeImpl change) {
     MemberOp op = change.op();
     Recipient group = new Recipient.Group(op.chat());
     client.keepGroupOp(op);

@@ -10,6 +10,7 @@ import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
+import dev.parley.client.Results.RejectedImpl;
 import dev.parley.client.SignedRequests;
 import dev.parley.client.store.Position;
 import dev.parley.protocol.Address;
@@ -75,7 +76,8 @@ final class ReplicaApi {
         return AnswerReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
       } catch (Malformed | ClassCastException | IllegalArgumentException | NullPointerException e) {
         rejected.add(
-            new Rejected(String.valueOf(json.getValue("msg_id")), String.valueOf(e.getMessage())));
+            new RejectedImpl(
+                String.valueOf(json.getValue("msg_id")), String.valueOf(e.getMessage())));
         return null;
       }
     }

@@ -14,7 +14,7 @@ import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
-import dev.parley.client.conversation.Reactions;
+import dev.parley.client.conversation.ReactionsImpl.CountImpl;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.store.TestStorage;
@@ -72,8 +72,7 @@ class ChangesTest {
           .containsExactly(tuple("which?", false), tuple("the plan", true));
 
       assertThat(texts.get(0).quote().text()).isEqualTo("the plan");
-      assertThat(texts.get(1).reactions().counts())
-          .containsExactly(new Reactions.Count("🎉", 1, true));
+      assertThat(texts.get(1).reactions().counts()).containsExactly(new CountImpl("🎉", 1, true));
     }
   }
 

@@ -54,7 +54,8 @@ class ChatClientTest {
 
     List<ChatMessage> read = alice.reads(bob.dialog);
 
-    assertThat(read.get(0).quote()).isEqualTo(new Quote(question, alice.address, "tea?"));
+    assertThat(read.get(0).quote())
+        .isEqualTo(new QuoteImpl(question, alice.address, "tea?", List.of(), null));
     assertThat(ChatMessages.protection(read.get(0))).isInstanceOf(Protection.Encrypted.class);
     assertThat(read.get(1).quote()).isNull();
   }

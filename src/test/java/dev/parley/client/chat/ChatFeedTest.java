@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -39,16 +39,16 @@ class ChatFeedTest {
                   bob.chat
                       .encrypted()
                       .plain()
-                      .messages(crew, MessageFilter.latest(1).addressedTo(bob.address)))
-              .messages()
+                      .recordPage(crew, MessageFilter.latest(1).addressedTo(bob.address)))
+              .records()
               .get(0);
       ChatClient client =
           ChatClient.of(ParleyClient.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
       ChatFeed feed = new ChatFeed(client.reader(), client.devices(), false, () -> {});
       late.change(crew.path() + "/messages", page -> page.put("messages", new JsonArray()));
 
-      List<ChatEvent> first = feed.apply(new LiveEvent.NewMessage(null, crew, false, text));
-      List<ChatEvent> second = feed.apply(new LiveEvent.NewMessage(null, crew, false, grant));
+      List<ChatEvent> first = feed.apply(new NewMessageImpl(null, crew, false, text));
+      List<ChatEvent> second = feed.apply(new NewMessageImpl(null, crew, false, grant));
 
       assertThat(first)
           .singleElement()

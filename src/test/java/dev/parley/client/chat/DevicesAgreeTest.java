@@ -149,7 +149,7 @@ class DevicesAgreeTest {
 
     // This node has what is left when the first messages have expired.
     ParleyClient plain = ada.chat.encrypted().plain();
-    Message newest = await(plain.messages(ada.dialog, MessageFilter.latest(1))).messages().get(0);
+    Message newest = await(plain.recordPage(ada.dialog, MessageFilter.latest(1))).records().get(0);
     Identity identity = await(plain.identity(ada.address)).orElseThrow();
     all.node.close();
     all.node = ApiNode.at(directory.resolve("later"), all.clock);

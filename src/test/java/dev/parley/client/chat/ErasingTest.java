@@ -99,8 +99,8 @@ class ErasingTest {
     await(alice.chat.edit(bob.dialog, id, "secret edit", Markup.NONE));
     alice.sends(bob.dialog, new Content.Delete(List.of(id)));
     List<Message> all =
-        await(bob.chat.encrypted().plain().messages(alice.dialog, MessageFilter.latest(9)))
-            .messages();
+        await(bob.chat.encrypted().plain().recordPage(alice.dialog, MessageFilter.latest(9)))
+            .records();
 
     bob.chat.reader().sync.arrived(alice.dialog, all.get(1));
     for (int index : new int[] {0, 1, 2, 1, 2}) {

@@ -48,7 +48,7 @@ class ForgedQuoteAttackTest {
 
     mallory.replies(crew, secret, "so Bob pays");
 
-    assertThat(alice.reads(crew).get(0).quote()).isEqualTo(Quote.unknown(secret));
+    assertThat(alice.reads(crew).get(0).quote()).isEqualTo(QuoteImpl.unknown(secret));
   }
 
   @Test

@@ -10,7 +10,7 @@ import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
-import dev.parley.client.conversation.Reactions;
+import dev.parley.client.conversation.ReactionsImpl.CountImpl;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -65,8 +65,7 @@ class ReactionFloodAttackTest {
       List<ChatMessage> read = alice.reads(crew);
 
       assertThat(read).extracting(ChatMessage::text).containsExactly("target", "the plan");
-      assertThat(read.get(0).reactions().counts())
-          .containsExactly(new Reactions.Count("🎉", 1, false));
+      assertThat(read.get(0).reactions().counts()).containsExactly(new CountImpl("🎉", 1, false));
       assertThat(alice.storage.history().changesOf(crew.chat(alice.address), target))
           .hasSizeLessThan(10);
     }

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.Events;
@@ -101,7 +102,7 @@ class ReplicaTest {
     Recipient.Group crew = (Recipient.Group) ada.createsGroup(ben);
     await(ben.chat.fetchAll());
     await(ada.chat.groups().remove(crew.chat(), ben.address));
-    ben.chat.reader().sync.arrived(new LiveEvent.GroupChange(null, newestOp(crew), null));
+    ben.chat.reader().sync.arrived(new GroupChangeImpl(null, newestOp(crew), null));
     await(ada.chat.groups().setTitle(crew.chat(), "Without Ben"));
     copyWhileStopped("node", "backup");
     await(ada.chat.groups().add(crew.chat(), ben.address, Role.MEMBER));
@@ -109,7 +110,7 @@ class ReplicaTest {
     copyWhileStopped("backup", "node");
 
     // The stream is at a node that has the add, and the requests go to one that lacks it.
-    ben.chat.reader().sync.arrived(new LiveEvent.GroupChange(null, add, Role.MEMBER));
+    ben.chat.reader().sync.arrived(new GroupChangeImpl(null, add, Role.MEMBER));
     await(ben.chat.group(crew.chat()).otherwiseEmpty());
 
     assertThat(ben.storage.chats().get(crew).isRemoved).isFalse();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
@@ -30,7 +31,7 @@ class StalledStreamAttackTest {
       Recipient trap = mallory.createsGroup(bob);
       mallory.says(trap, "read this");
       LiveEvent event =
-          new LiveEvent.NewMessage("7", trap, false, mallory.reads(trap).get(0).read().record());
+          new NewMessageImpl("7", trap, false, mallory.reads(trap).get(0).read().record());
       ChatClient client =
           ChatClient.of(ParleyClient.blocking(ClientOptions.of(node.url(), bob.key)), bob.storage);
       ChatFeed feed = feedOf(client);
@@ -61,7 +62,7 @@ class StalledStreamAttackTest {
       Recipient trap = mallory.createsGroup(bob);
       mallory.says(trap, "read this");
       LiveEvent event =
-          new LiveEvent.NewMessage("7", trap, false, mallory.reads(trap).get(0).read().record());
+          new NewMessageImpl("7", trap, false, mallory.reads(trap).get(0).read().record());
       ClientOptions options = ClientOptions.of(node.url(), bob.key).withRetry(Duration.ofHours(1));
       ChatClient client = ChatClient.of(ParleyClient.blocking(options), bob.storage);
 

@@ -2,7 +2,7 @@ package dev.parley.client.cipher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
@@ -26,7 +26,7 @@ class PaddedContentTest {
     Draft longest =
         Content.Text.of("a".repeat(Content.MAX_TEXT_BYTES))
             .withReplyTo(id)
-            .withFiles(List.of(new Attachment(id, id, 1, 1, 1, 1, id, "n".repeat(146))))
+            .withFiles(List.of(new AttachmentImpl(id, id, 1, 1, 1, 1, id, "n".repeat(146))))
             .withMarkup(Markup.of(true, mentions))
             .withForwarded(true)
             .withTimer(Duration.ofDays(1))

@@ -9,6 +9,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.content.IdentityBlob.Item;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
+import dev.parley.client.conversation.ReactionsImpl.CountImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
@@ -117,7 +118,7 @@ class HostileChangeAttackTest {
 
     assertThat(counts)
         .hasSize(Reactions.MAX_EMOJI)
-        .endsWith(new Reactions.Count(Character.toString(0x1f400 + 299), 1, true));
+        .endsWith(new CountImpl(Character.toString(0x1f400 + 299), 1, true));
   }
 
   private MessageView view(Posted message, List<Posted> changes) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
@@ -288,7 +289,7 @@ record Story(JsonNode json) {
   }
 
   private static List<Attachment> files() {
-    return Attachment.in(Bytes.of(HexFormat.of().parseHex(FILE.get("file").asText())));
+    return AttachmentImpl.in(Bytes.of(HexFormat.of().parseHex(FILE.get("file").asText())));
   }
 
   private static String upper(String name) {

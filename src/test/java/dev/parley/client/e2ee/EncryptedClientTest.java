@@ -74,7 +74,7 @@ class EncryptedClientTest {
 
   /** The messages as the node has them. */
   private static List<Message> stored(TestDevice reader, Recipient with) {
-    return await(reader.client().plain().messages(with, MessageFilter.latest(500))).messages();
+    return await(reader.client().plain().recordPage(with, MessageFilter.latest(500))).records();
   }
 
   @Test

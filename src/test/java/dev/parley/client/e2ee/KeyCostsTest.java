@@ -9,7 +9,7 @@ import dev.parley.TestSize;
 import dev.parley.Wait;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.ReadyImpl;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
@@ -75,7 +75,7 @@ class KeyCostsTest {
       Hash group =
           await(ada.groups().create(ChatKind.GROUP, "Tea", Map.of(ben.address(), Role.MEMBER)))
               .chat();
-      await(ada.encrypted().note(new LiveEvent.Ready("")));
+      await(ada.encrypted().note(new ReadyImpl("")));
 
       for (Recipient to : List.of(ben.recipient(), new Recipient.Group(group))) {
         await(ada.send(to, "first"));

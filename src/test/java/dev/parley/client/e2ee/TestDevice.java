@@ -5,11 +5,11 @@ import static dev.parley.Wait.await;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClient;
-import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
@@ -154,8 +154,8 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     List<Message> all = new ArrayList<>();
     for (MessageFilter filter = MessageFilter.latest(500).addressedTo(addressee);
         filter != null; ) {
-      MessagePage page = await(client.plain().messages(new Recipient.Group(group), filter));
-      all.addAll(page.messages());
+      MessagePageImpl page = await(client.plain().recordPage(new Recipient.Group(group), filter));
+      all.addAll(page.records());
       filter = page.next() == null ? null : filter.next(page.next());
     }
     return all;
@@ -194,7 +194,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   /** Gets the event of the last change to a group. */
   void seesChange(Hash group) {
     List<MemberOp> ops = await(client.plain().groups().ops(group));
-    await(client.note(new LiveEvent.GroupChange("", ops.get(ops.size() - 1), Role.MEMBER)));
+    await(client.note(new GroupChangeImpl("", ops.get(ops.size() - 1), Role.MEMBER)));
   }
 
   /** All messages of a chat, the oldest first. */

@@ -16,6 +16,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.LyingNode;
@@ -339,7 +340,8 @@ class FileClientTest {
     await(ada.send(ben.dialog(), FileUpload.of("large", content(SLICE + 9))));
     Attachment large = ben.latest(ada.dialog()).file();
     Attachment photo =
-        new Attachment(large.key(), large.id(), large.size(), 4, 3, 0, Bytes.EMPTY, "a.jpg", small);
+        new AttachmentImpl(
+            large.key(), large.id(), large.size(), 4, 3, 0, Bytes.EMPTY, "a.jpg", small);
     Content text = Content.Text.of("").withFiles(List.of(photo));
     Hash message =
         await(ada.chat().encrypted().send(ben.dialog(), text.toDraft(), WriteConcern.COMMITTED))

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.Malformed;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.media.Picture;
 import dev.parley.protocol.Address;
@@ -55,7 +56,7 @@ class FileVectorsTest {
       content[i] = (byte) (7 * i + (i >> 8));
     }
     Attachment file =
-        new Attachment(
+        new AttachmentImpl(
             CIPHER.key(),
             Hash.parse(vector.get("file_id").asText()),
             content.length,
@@ -64,8 +65,8 @@ class FileVectorsTest {
             vector.get("milliseconds").asLong(),
             hex(vector.get("preview")),
             vector.get("name").asText());
-    assertThat(Attachment.in(hex(vector.get("control")))).containsExactly(file);
-    assertThat(file.toControl()).isEqualTo(hex(vector.get("control")));
+    assertThat(AttachmentImpl.in(hex(vector.get("control")))).containsExactly(file);
+    assertThat(AttachmentImpl.toControl(file)).isEqualTo(hex(vector.get("control")));
     assertThat(Pieces.sizeFor(content.length)).isEqualTo(vector.get("record_size").asLong());
     ByteBuffer list = ByteBuffer.allocate(Slices.count(content.length) * Hash.LENGTH);
     for (int i = 0; list.hasRemaining(); i++) {
@@ -85,7 +86,7 @@ class FileVectorsTest {
     for (JsonNode vector : VECTORS.get("albums")) {
       List<String> names = new ArrayList<>();
       vector.get("names").forEach(name -> names.add(name.asText()));
-      assertThat(Attachment.in(hex(vector.get("control"))))
+      assertThat(AttachmentImpl.in(hex(vector.get("control"))))
           .as(vector.get("name").asText())
           .map(Attachment::name)
           .isEqualTo(names);
@@ -97,26 +98,26 @@ class FileVectorsTest {
     for (JsonNode vector : VECTORS.get("thumbnails")) {
       List<Attachment> expected = new ArrayList<>();
       vector.get("thumbnails").forEach(it -> expected.add(it.isNull() ? null : thumbnail(it)));
-      assertThat(Attachment.in(hex(vector.get("control"))))
+      assertThat(AttachmentImpl.in(hex(vector.get("control"))))
           .as(vector.get("name").asText())
           .map(Attachment::thumbnail)
           .isEqualTo(expected);
     }
     Bytes control = hex(VECTORS.get("thumbnails").get(0).get("control"));
-    assertThat(Content.Text.of("").withFiles(Attachment.in(control)).toDraft().control())
+    assertThat(Content.Text.of("").withFiles(AttachmentImpl.in(control)).toDraft().control())
         .isEqualTo(control);
   }
 
   private static Attachment thumbnail(JsonNode vector) {
     Hash id = Hash.parse(vector.get("file_id").asText());
-    return new Attachment(
+    return new AttachmentImpl(
         hex(vector.get("key")), id, vector.get("size").asInt(), 0, 0, 0, Bytes.EMPTY, "");
   }
 
   @Test
   void an_invalid_description_gives_no_file() {
     for (JsonNode vector : VECTORS.get("not_files")) {
-      assertThat(Attachment.in(hex(vector.get(1)))).as(vector.get(0).asText()).isEmpty();
+      assertThat(AttachmentImpl.in(hex(vector.get(1)))).as(vector.get(0).asText()).isEmpty();
     }
   }
 
@@ -132,7 +133,7 @@ class FileVectorsTest {
   @Test
   void paths_and_hidden_or_bidi_characters_are_removed_from_names() {
     for (JsonNode vector : VECTORS.get("names")) {
-      assertThat(Attachment.clean(vector.get(0).asText())).isEqualTo(vector.get(1).asText());
+      assertThat(AttachmentImpl.clean(vector.get(0).asText())).isEqualTo(vector.get(1).asText());
     }
   }
 

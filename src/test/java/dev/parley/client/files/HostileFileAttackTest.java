@@ -12,6 +12,7 @@ import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
+import dev.parley.client.content.AttachmentImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.files.FileException.Reason;
@@ -83,7 +84,7 @@ class HostileFileAttackTest {
 
   /** Ada sends another item for her pieces. */
   private static FileDownload claim(Bytes key, long size, int side, String name) {
-    Attachment lie = new Attachment(key, file.id(), size, side, side, 0, Bytes.EMPTY, name);
+    Attachment lie = new AttachmentImpl(key, file.id(), size, side, side, 0, Bytes.EMPTY, name);
     Content text = Content.Text.of("").withFiles(List.of(lie));
     await(ada.chat().encrypted().send(ben.dialog(), text.toDraft(), WriteConcern.COMMITTED));
     return ben.latest(ada.dialog());

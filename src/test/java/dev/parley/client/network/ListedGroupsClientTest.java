@@ -203,8 +203,8 @@ class ListedGroupsClientTest {
 
     MessageFilter grants = MessageFilter.latest(9).addressedTo(ben.address());
     assertThat(
-            await(ben.encrypted().plain().messages(new Recipient.Group(general), grants))
-                .messages())
+            await(ben.encrypted().plain().recordPage(new Recipient.Group(general), grants))
+                .records())
         .flatMap(grant -> grant.directive().to())
         .containsExactlyInAnyOrder(ben.address(), writer.address());
     assertThat(reads(ben, general)).containsExactly("secret");

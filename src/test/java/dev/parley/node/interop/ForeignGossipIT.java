@@ -52,8 +52,10 @@ class ForeignGossipIT {
 
       ParleyClient client = node.client(users.bob);
       Message read =
-          await(client.messages(new Recipient.Peer(users.ann.address()), MessageFilter.latest(10)))
-              .messages()
+          await(
+                  client.recordPage(
+                      new Recipient.Peer(users.ann.address()), MessageFilter.latest(10)))
+              .records()
               .get(0);
       assertThat(read.text()).isEqualTo("from far away");
       assertThat(read.key().toHex()).isEqualTo(key);

@@ -1,0 +1,38 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.LiveEvent;
+import dev.parley.client.Recipient;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The records that implement {@link ChatEvent}. */
+@NullMarked
+final class ChatEvents {
+
+  private ChatEvents() {}
+
+  record ReceivedImpl(@Nullable String cursor, ChatMessage message) implements ChatEvent.Received {}
+
+  record DecryptedImpl(@Nullable String cursor, ChatMessage message)
+      implements ChatEvent.Decrypted {}
+
+  record KeysArrivedImpl(@Nullable String cursor, Recipient chat)
+      implements ChatEvent.KeysArrived {}
+
+  record ChangedImpl(@Nullable String cursor, ChatMessage change) implements ChatEvent.Changed {}
+
+  record ControlImpl(@Nullable String cursor, ChatMessage message) implements ChatEvent.Control {}
+
+  record NotAllowedImpl(@Nullable String cursor) implements ChatEvent.NotAllowed {}
+
+  record FailedImpl(@Nullable String cursor, @Nullable Recipient chat, Throwable cause)
+      implements ChatEvent.Failed {}
+
+  record OtherImpl(LiveEvent event) implements ChatEvent.Other {
+
+    @Override
+    public @Nullable String cursor() {
+      return event.cursor();
+    }
+  }
+}

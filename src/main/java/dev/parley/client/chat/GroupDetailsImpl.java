@@ -1,0 +1,52 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.GroupInfo;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Implements {@link GroupDetails}. */
+@NullMarked
+record GroupDetailsImpl(
+    ChatKind kind,
+    String title,
+    Map<Address, Role> members,
+    long joined,
+    Duration timer,
+    boolean hasHistory,
+    String description,
+    List<Hash> pins)
+    implements GroupDetails {
+
+  GroupDetailsImpl {
+    members = Map.copyOf(members);
+    pins = List.copyOf(pins);
+  }
+
+  static GroupDetails of(GroupState state, List<MemberOp> ops, Address self, Pins pins) {
+    Map<Address, Role> members = new HashMap<>();
+    state
+        .users()
+        .forEach((user, membership) -> members.compute(user, (key, none) -> membership.role()));
+
+    long joined = state.membership(self).since();
+    GroupInfo info = GroupInfo.of(state, ops);
+    return new GroupDetailsImpl(
+        state.group().kind(),
+        state.group().title(),
+        members,
+        joined,
+        state.timer(ops),
+        state.hasHistory(ops),
+        info.description(),
+        info.pins().stream().map(pins::idOf).toList());
+  }
+}

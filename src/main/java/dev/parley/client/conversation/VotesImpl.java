@@ -1,0 +1,57 @@
+package dev.parley.client.conversation;
+
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Poll;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/** Implements {@link Votes}. */
+@NullMarked
+record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Votes {
+
+  /** Of a message that is no poll. */
+  static final Votes NONE = new VotesImpl(List.of(), List.of());
+
+  /**
+   * A vote that the poll does not allow replaces the earlier one too, and chooses nothing. A device
+   * may keep only the latest vote of each user, also before it has the poll.
+   */
+  static Votes of(Posted text, Poll poll, Collection<Posted> changes, ChatFacts facts) {
+    Map<Address, Posted> latest = new HashMap<>();
+    for (Posted change : changes) {
+      if (change.content() instanceof Content.Vote vote
+          && vote.target().equals(text.id())
+          && change.mayChange(text)) {
+        latest.merge(change.author(), change, BinaryOperator.maxBy(Posted.BY_SIGNED_TIME));
+      }
+    }
+    List<List<Address>> byOption = new ArrayList<>();
+    poll.options().forEach(option -> byOption.add(new ArrayList<>()));
+    List<Integer> own = List.of();
+    // The id is not enough: by a repeat, the author of a poll can give it to another one.
+    Hash pollHash = poll.hash();
+    for (Posted vote : latest.values().stream().sorted(Posted.BY_SIGNED_TIME).toList()) {
+      Content.Vote content = (Content.Vote) vote.content();
+      List<Integer> options = content.options();
+      if (content.pollHash().equals(pollHash)
+          && poll.allows(options)
+          && mayVote(facts, vote.author())) {
+        options.forEach(option -> byOption.get(option).add(vote.author()));
+        own = vote.author().equals(facts.self()) ? options : own;
+      }
+    }
+    return new VotesImpl(byOption.stream().map(List::copyOf).toList(), own);
+  }
+
+  /** The vote of a former member does not count: else somebody with a new key would have two. */
+  private static boolean mayVote(ChatFacts facts, Address user) {
+    return facts.isMember(user) && facts.mayRespond(user, Actions.NOW) && !facts.isHidden(user);
+  }
+}
