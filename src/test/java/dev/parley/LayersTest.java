@@ -14,7 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.store.ChatStorage;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
@@ -206,7 +206,7 @@ class LayersTest {
             ParleyClient.class, Set.of("events", "conversations", "send"),
             EncryptedClient.class, Set.of("messages", "open", "note"),
             ChatStorage.class, Set.of("history", "chats"),
-            Message.class, Set.of("type", "text", "control"));
+            SignedMessage.class, Set.of("type", "text", "control"));
     noClasses()
         .that(resideInAnyPackage(inside("cli.chat"), inside("cli.shell")))
         .should()
@@ -217,7 +217,7 @@ class LayersTest {
                     decided.entrySet().stream()
                         .anyMatch(
                             methods ->
-                                access.getTargetOwner().isEquivalentTo(methods.getKey())
+                                access.getTargetOwner().isAssignableTo(methods.getKey())
                                     && methods.getValue().contains(access.getName()))))
         .check(classes);
   }

@@ -1,43 +1,15 @@
 package dev.parley.client;
 
-import dev.parley.base.Chunks;
-import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.client.Results.MessagePageImpl;
-import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
-import dev.parley.client.content.Drafts;
-import dev.parley.client.content.SendConditions;
-import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
-import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Identity;
-import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
-import java.net.URI;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,214 +23,41 @@ import org.jspecify.annotations.Nullable;
  */
 @Stable
 @NullMarked
-public final class ParleyClient {
+public interface ParleyClient {
 
   /** The most identities that a node returns for one request. */
-  public static final int IDENTITIES_PER_REQUEST = 256;
-
-  /** Null for a blocking client. */
-  private final @Nullable Vertx vertx;
-
-  private final SignedRequests requests;
-  private final GroupClient groups;
-
-  /** Null if the device keeps no ops. */
-  private final GroupClient.@Nullable OpStore ops;
-
-  /** Null if the user has agreed to any number of joins. */
-  private final @Nullable JoinBudget joins;
-
-  private final Procedures procedures;
-  private final Consumer<Message> onStored;
-
-  ParleyClient(@Nullable Vertx vertx, SignedRequests requests) {
-    this(vertx, new Procedures(vertx), requests, null, new JoinBudget(), stored -> {});
-  }
-
-  private ParleyClient(
-      @Nullable Vertx vertx,
-      Procedures procedures,
-      SignedRequests requests,
-      GroupClient.@Nullable OpStore ops,
-      @Nullable JoinBudget joins,
-      Consumer<Message> onStored) {
-    this.vertx = vertx;
-    this.procedures = procedures;
-    this.onStored = onStored;
-    this.requests = requests;
-    this.ops = ops;
-    this.joins = joins;
-    this.groups = new GroupClient(requests, ops, joins);
-  }
+  int IDENTITIES_PER_REQUEST = 256;
 
   /** Creates a client. It connects with the first request. */
-  public static ParleyClient create(Vertx vertx, ClientOptions options) {
-    return new ParleyClient(
-        vertx, new SignedRequests(nodes -> new VertxHttp(vertx, options, nodes), options));
+  static ParleyClient create(Vertx vertx, ClientOptions options) {
+    return ParleyClientImpl.create(vertx, options);
   }
 
   /**
    * Creates a client without an event loop: each method blocks until the response is there. It
    * starts much faster, for programs that send a few requests and end. It has no {@link #events}.
    */
-  public static ParleyClient blocking(ClientOptions options) {
-    return new ParleyClient(
-        null, new SignedRequests(nodes -> new BlockingHttp(options, nodes), options));
-  }
-
-  /** Whether it has no event loop, and so can do nothing in the background. */
-  @Internal
-  public boolean isBlocking() {
-    return vertx == null;
+  static ParleyClient blocking(ClientOptions options) {
+    return ParleyClientImpl.blocking(options);
   }
 
   /** The user's address. */
-  public Address address() {
-    return requests.address();
-  }
-
-  /** The node's description, cached after the first call. */
-  @Internal
-  public Future<NodeInfo> node() {
-    return requests.node();
-  }
+  Address address();
 
   /** The current state of the node and its network, as in {@code GET /node}. It is not signed. */
-  public Future<JsonObject> status() {
-    return requests.status();
-  }
+  Future<JsonObject> status();
 
   /**
    * Like {@link #status}, but signed: a private node shows its peers only then, and to operators
    * with their ids.
    */
-  public Future<JsonObject> signedStatus() {
-    return requests.get("/node", json -> json);
-  }
-
-  /** Whether the node says that it may still lack records of other nodes. */
-  @Internal
-  public Future<Boolean> isCatchingUp() {
-    return status()
-        .map(
-            node ->
-                node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false));
-  }
+  Future<JsonObject> signedStatus();
 
   /** The state of the node with its problems and their remedies, for an operator of the node. */
-  public Future<JsonObject> overview() {
-    return requests.get("/operator", json -> json);
-  }
+  Future<JsonObject> overview();
 
   /** Sends a message. */
-  public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
-    return send(to, draft, concern, SendConditions.NONE);
-  }
-
-  /** Sends a message that fails with {@code moved_on} if one of the conditions does not hold. */
-  @Internal
-  public Future<Receipt> send(
-      Recipient to, Draft draft, WriteConcern concern, SendConditions conditions) {
-    return send(to, draft, concern, 0, conditions, signed -> {});
-  }
-
-  /**
-   * The same with more control.
-   *
-   * @param replacedTs the signed time of a message that it replaces, so that it is signed later
-   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
-   *     sent.
-   */
-  @Internal
-  public Future<Receipt> send(
-      Recipient to,
-      Draft draft,
-      WriteConcern concern,
-      long replacedTs,
-      SendConditions conditions,
-      Consumer<Message> onSigned) {
-    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions, onSigned);
-  }
-
-  /** Sends a message whose answer was lost again, with the same id but with other conditions. */
-  @Internal
-  public Future<Receipt> sendAgain(
-      UnconfirmedException lost,
-      Recipient to,
-      Draft draft,
-      WriteConcern concern,
-      SendConditions conditions) {
-    return send(to, draft, concern, lost::ts, conditions, signed -> {});
-  }
-
-  private Future<Receipt> send(
-      Recipient to,
-      Draft draft,
-      WriteConcern concern,
-      LongSupplier time,
-      SendConditions conditions,
-      Consumer<Message> onSigned) {
-    boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
-    JsonObject body = new JsonObject().put("msg_type", draft.type());
-    if (!controlOnly) {
-      body.put("text", draft.text());
-    }
-    if (!draft.control().isEmpty()) {
-      body.put("control", RecordJson.base64(draft.control()));
-    }
-    RecordJson.put(body, Drafts.directive(draft));
-    RecordJson.put(body, conditions);
-    String path = to.path() + (controlOnly ? "/control" : "/messages");
-    return kindOf(to)
-        .compose(
-            kind ->
-                requests.write(
-                    "POST",
-                    path + concern.query(),
-                    time,
-                    signed -> message(to, kind, draft, signed),
-                    onSigned,
-                    body,
-                    this::stored));
-  }
-
-  private Receipt stored(JsonObject answer, Message message) {
-    Receipt receipt = AnswerReader.receipt(answer, "msg_id", message);
-    onStored.accept(message.stamped(receipt.hlc()));
-    return receipt;
-  }
-
-  private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
-    if (to instanceof Recipient.Peer peer) {
-      return Message.dialog(
-          peer.address(),
-          draft.type(),
-          draft.text(),
-          draft.control(),
-          Drafts.directive(draft),
-          signed);
-    }
-    Hash chat = ((Recipient.Group) to).chat();
-    return Message.group(
-        chat, kind, draft.type(), draft.text(), draft.control(), Drafts.directive(draft), signed);
-  }
-
-  /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */
-  @Internal
-  public Future<Receipt> putFile(Recipient to, Hash id, long size) {
-    return kindOf(to)
-        .compose(
-            kind ->
-                requests.write(
-                    "POST",
-                    to.path() + "/files?wait=committed",
-                    signed ->
-                        to instanceof Recipient.Peer peer
-                            ? FileRecord.dialog(peer.address(), id, size, signed)
-                            : FileRecord.group(to.chat(address()), kind, id, size, signed),
-                    new JsonObject().put("file_id", id.toHex()).put("size", size),
-                    (json, file) -> AnswerReader.receipt(json, "msg_id", file)));
-  }
+  Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern);
 
   /**
    * Whether the node has stored a message or op of this user. Useful if the response to a write was
@@ -266,223 +65,48 @@ public final class ParleyClient {
    *
    * @param id the {@link Receipt#key}, which the author can compute before sending
    */
-  public Future<Boolean> isStored(Hash id) {
-    return requests
-        .get("/records/" + id, stored -> true)
-        .recover(
-            failure ->
-                isNotFound(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
-  }
-
-  private static boolean isNotFound(Throwable failure) {
-    return failure instanceof ApiException api && api.code().equals("not_found");
-  }
+  Future<Boolean> isStored(Hash id);
 
   /** Lists messages of a chat, and verifies each of them. */
-  public Future<MessagePage> messages(Recipient with, MessageFilter filter) {
-    return recordPage(with, filter).map(page -> page);
-  }
-
-  /** Lists messages of a chat as verified protocol records. */
-  @Internal
-  public Future<MessagePageImpl> recordPage(Recipient with, MessageFilter filter) {
-    Hash chat = with.chat(address());
-    boolean isDialog = with instanceof Recipient.Peer;
-    return requests.get(
-        with.path() + "/messages" + filter.query(),
-        json -> AnswerReader.messages(json, chat, isDialog));
-  }
+  Future<MessagePage> messages(Recipient with, MessageFilter filter);
 
   /**
    * Lists the user's conversations, latest activity first.
    *
    * @param after the {@code next} of the previous page, null for the first
    */
-  public Future<ConversationPage> conversations(int limit, @Nullable String after) {
-    return conversations(InboxFilter.ALL, limit, after);
-  }
-
-  /** Lists only accepted conversations, or only requests. */
-  @Internal
-  public Future<ConversationPage> conversations(
-      InboxFilter only, int limit, @Nullable String after) {
-    String query =
-        SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
-    return requests
-        .get("/conversations" + query, json -> AnswerReader.conversations(json, address()))
-        .onSuccess(
-            page ->
-                page.conversations().stream()
-                    .filter(conversation -> conversation.kind() != ChatKind.DM)
-                    .forEach(group -> groups.learn(group.chat(), group.kind())));
-  }
+  Future<ConversationPage> conversations(int limit, @Nullable String after);
 
   /**
    * Marks all messages up to {@code hlc} as read. If it is in the future, because a node's clock
    * was ahead, the position is the current time.
    */
-  public Future<Receipt> markRead(Recipient with, long hlc) {
-    Hash chat = with.chat(address());
-    long position = requests.isDue(hlc) ? hlc : Hlc.of(requests.nowMs(), 0);
-    JsonObject body = new JsonObject().put("position", Long.toString(position));
-    return requests.write(
-        "POST",
-        with.path() + "/messages/read",
-        signed -> ReadMark.of(chat, position, signed),
-        body,
-        (json, mark) -> AnswerReader.receipt(json, null, mark));
-  }
+  Future<Receipt> markRead(Recipient with, long hlc);
 
   /**
    * Tells the others in a chat that the user is typing. Call it for each keystroke: it sends at
    * most one signal in four seconds, and does not repeat one that fails.
    */
-  public Future<Void> typing(Recipient chat) {
-    return requests.signal(
-        chat.path() + "/signal",
-        signed ->
-            chat instanceof Recipient.Peer peer
-                ? Signal.dialog(peer.address(), signed)
-                : Signal.group(chat.chat(address()), signed));
-  }
+  Future<Void> typing(Recipient chat);
 
   /** The groups and channels of the user. */
-  public GroupClient groups() {
-    return groups;
-  }
-
-  /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
-  @Internal
-  public ParleyClient keeping(GroupClient.OpStore ops) {
-    return new ParleyClient(vertx, procedures, requests, ops, joins, onStored);
-  }
-
-  /**
-   * A client on the same connections that reports each message of its own that a node has stored.
-   *
-   * @param listener gets it with its stamp, before the sender does. It may block, and must not
-   *     throw.
-   */
-  @Internal
-  public ParleyClient reportingTo(Consumer<Message> listener) {
-    return new ParleyClient(vertx, procedures, requests, ops, joins, listener);
-  }
+  GroupClient groups();
 
   /**
    * A client on the same connections that never fails with {@link ManyJoinsException}. Use it for
    * one change, after the user has agreed.
    */
-  public ParleyClient allowingManyJoins() {
-    return new ParleyClient(vertx, procedures, requests, ops, null, onStored);
-  }
+  ParleyClient allowingManyJoins();
 
   /**
    * Recreates a group (see {@link GroupClient#renew}), and posts the new id in the old group.
    *
    * @param without the members to leave out
    */
-  public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
-    return groups
-        .renew(chat, without)
-        .compose(
-            made ->
-                send(
-                        new Recipient.Group(chat),
-                        new Content.Moved(made.chat()).toDraft(),
-                        WriteConcern.COMMITTED)
-                    .map(made));
-  }
-
-  /** Publishes the user's identity, at most 8 KiB. */
-  @Internal
-  public Future<Receipt> putIdentity(Bytes blob) {
-    return putIdentity(blob, 0);
-  }
-
-  /**
-   * Publishes the user's identity in place of a known one, even if that was signed on a device
-   * whose clock is ahead.
-   *
-   * @param replacedTs the signed time of the known identity
-   */
-  @Internal
-  public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
-    JsonObject body = new JsonObject().put("blob", RecordJson.base64(blob));
-    return requests.write(
-        "PUT",
-        "/identity",
-        replacedTs,
-        signed -> Identity.of(blob, signed),
-        body,
-        (json, identity) -> AnswerReader.receipt(json, null, identity));
-  }
-
-  /** Gets and verifies a user's identity; empty if there is none. */
-  @Internal
-  public Future<Optional<Identity>> identity(Address user) {
-    return requests
-        .get("/identity/" + user, json -> Optional.of(AnswerReader.identity(json, user)))
-        .recover(
-            failure ->
-                isNotFound(failure)
-                    ? Future.succeededFuture(Optional.empty())
-                    : Future.failedFuture(failure));
-  }
-
-  /** Gets and verifies the identities of the users who have one, with a request for each 256. */
-  @Internal
-  public Future<Map<Address, Identity>> identities(Collection<Address> users) {
-    return identities(users, Map.of());
-  }
-
-  /**
-   * The same, but the node may leave out the identities that the caller has.
-   *
-   * @param versions the versions of those identities
-   */
-  @Internal
-  public Future<Map<Address, Identity>> identities(
-      Collection<Address> users, Map<Address, Identity.Version> versions) {
-    List<Address> all = List.copyOf(new TreeSet<>(users));
-    Map<Address, Identity> found = new TreeMap<>();
-    Future<?> done = Future.succeededFuture();
-    for (List<Address> some : Chunks.of(all, IDENTITIES_PER_REQUEST)) {
-      done =
-          done.compose(before -> identityBatch(some, versions))
-              .map(
-                  batch -> {
-                    batch.forEach(identity -> found.put(identity.author(), identity));
-                    return found;
-                  });
-    }
-    return done.map(found);
-  }
-
-  private Future<List<Identity>> identityBatch(
-      List<Address> users, Map<Address, Identity.Version> versions) {
-    if (users.size() == 1) {
-      return identity(users.get(0)).map(one -> one.stream().toList());
-    }
-    JsonArray addresses = new JsonArray();
-    Map<Address, Identity.Version> known = new TreeMap<>();
-    for (Address user : users) {
-      Identity.Version version = versions.get(user);
-      if (version != null) {
-        known.put(user, version);
-      } else {
-        addresses.add(user.toString());
-      }
-    }
-    return requests.query(
-        "/identities",
-        new JsonObject().put("addresses", addresses).put("known", RecordJson.versions(known)),
-        json -> AnswerReader.identities(json, new TreeSet<>(users)));
-  }
+  Future<Receipt> renewGroup(Hash chat, Set<Address> without);
 
   /** The events that concern the user, from now on. */
-  public ReadStream<LiveEvent> events() {
-    return events(null);
-  }
+  ReadStream<LiveEvent> events();
 
   /**
    * The events that concern the user: messages, changes to groups, read positions, identities and
@@ -494,73 +118,11 @@ public final class ParleyClient {
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now
    */
-  public ReadStream<LiveEvent> events(@Nullable String after) {
-    return events(after, event -> Future.succeededFuture(List.of(event)));
-  }
-
-  /** The same, with each event replaced by what {@code mapper} makes of it. */
-  @Internal
-  public <T> ReadStream<T> events(@Nullable String after, EventMapper<T> mapper) {
-    if (vertx == null) {
-      throw new UnsupportedOperationException("a blocking client has no events");
-    }
-    if (after != null && !LiveEventReader.isCursor(after)) {
-      throw new Malformed("cursor", "must be that of an event");
-    }
-    return new EventStream<>(vertx.getOrCreateContext(), requests, after, mapper);
-  }
-
-  /** Whether a node answers a cheap signed read right now. It never fails. */
-  @Internal
-  public Future<Boolean> isServed() {
-    return requests.isServed();
-  }
-
-  /** A client on the same connections that signs with another key, such as that of a link. */
-  @Internal
-  public ParleyClient signedBy(SigningKey key) {
-    return new ParleyClient(
-        vertx, procedures, requests.signedBy(key), null, new JoinBudget(), stored -> {});
-  }
-
-  /** Signs and sends requests that this class has no method for. */
-  @Internal
-  public SignedRequests requests() {
-    return requests;
-  }
-
-  /** The URLs of the nodes in the options. */
-  @Internal
-  public List<URI> urls() {
-    return requests.nodes().given();
-  }
+  ReadStream<LiveEvent> events(@Nullable String after);
 
   /** The time that this client signs, in Unix milliseconds. */
-  public long nowMs() {
-    return requests.nowMs();
-  }
-
-  /** Runs work that would block an event loop. */
-  @Internal
-  public <T> Future<T> compute(Callable<T> work) {
-    return requests.compute(work);
-  }
-
-  /** Runs code that waits for answers. */
-  @Internal
-  public Procedures procedures() {
-    return procedures;
-  }
+  long nowMs();
 
   /** Closes the client's connections. */
-  public Future<Void> close() {
-    procedures.close();
-    return requests.close();
-  }
-
-  private Future<ChatKind> kindOf(Recipient to) {
-    return to instanceof Recipient.Group group
-        ? groups.kindOf(group.chat())
-        : Future.succeededFuture(ChatKind.DM);
-  }
+  Future<Void> close();
 }

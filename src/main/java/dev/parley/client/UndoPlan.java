@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import dev.parley.client.GroupClient.Undo;
+import dev.parley.client.GroupClientImpl.Undo;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;

@@ -269,6 +269,11 @@ public final class ChatClient {
     return single(() -> delegate.group(chat));
   }
 
+  /** Emits a group as this device last saw it, without a request; empty if it is unknown. */
+  public Maybe<GroupDetails> knownGroup(Hash chat) {
+    return maybe(() -> delegate.knownGroup(chat));
+  }
+
   /** Makes a link into a group or channel of which the user is an admin. */
   public Single<JoinLink> invite(Hash group, int uses, Duration lifetime) {
     return single(() -> delegate.invite(group, uses, lifetime));

@@ -21,9 +21,13 @@ public final class Outbox {
 
   private final dev.parley.client.chat.Outbox delegate;
 
+  private Outbox(dev.parley.client.chat.Outbox delegate) {
+    this.delegate = delegate;
+  }
+
   /** Creates the outbox in the client's storage. */
-  public Outbox(ChatClient chat, Listener listener) {
-    this.delegate = new dev.parley.client.chat.Outbox(chat.getDelegate(), listener);
+  public static Outbox create(ChatClient chat, Listener listener) {
+    return new Outbox(dev.parley.client.chat.Outbox.create(chat.getDelegate(), listener));
   }
 
   /** Starts to send the entries that earlier programs have left. */

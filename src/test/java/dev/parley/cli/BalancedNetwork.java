@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -53,7 +53,7 @@ public final class BalancedNetwork implements AutoCloseable {
   private final Map<String, String> settings = new HashMap<>(JarNode.UNLIMITED);
   private final Parley[] embedded = new Parley[NODES];
   private final JarNode[] processes = new JarNode[NODES];
-  private final List<ParleyClient> clients = new ArrayList<>();
+  private final List<ParleyClientImpl> clients = new ArrayList<>();
   private final HttpClient http = HttpClient.newHttpClient();
   private final Balancer balancer;
 
@@ -164,15 +164,15 @@ public final class BalancedNetwork implements AutoCloseable {
   }
 
   /** The client of a new member, who has joined through the balancer. */
-  public ParleyClient member() {
-    ParleyClient client = client(ClientOptions.of(url(), SigningKey.random()));
+  public ParleyClientImpl member() {
+    ParleyClientImpl client = client(ClientOptions.of(url(), SigningKey.random()));
     await(LinkClient.of(client).join(JoinLink.parse(invite())));
     return client;
   }
 
   /** A client that is closed with the network. */
-  public ParleyClient client(ClientOptions options) {
-    ParleyClient client = ParleyClient.create(vertx, options);
+  public ParleyClientImpl client(ClientOptions options) {
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, options);
     clients.add(client);
     return client;
   }

@@ -8,7 +8,7 @@ import dev.parley.cli.Balancer.Answer;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -86,7 +86,7 @@ class BalancerTest {
       network.embedAll();
 
       for (int node = 0; node < BalancedNetwork.NODES; node++) {
-        ParleyClient member =
+        ParleyClientImpl member =
             network.client(ClientOptions.of(network.url(node), network.member().requests().key()));
         await()
             .atMost(Duration.ofMinutes(5))
@@ -151,12 +151,12 @@ class BalancerTest {
 
   /** The clients do not repeat a request that has failed. */
   private void restartUnderLoad(Vertx vertx, BalancedNetwork network) throws Exception {
-    ParleyClient listener = network.member();
+    ParleyClientImpl listener = network.member();
     listen(listener);
-    List<ParleyClient> users = Stream.generate(network::member).limit(USERS).toList();
+    List<ParleyClientImpl> users = Stream.generate(network::member).limit(USERS).toList();
     int before = network.balancer().answers().size();
     List<AtomicBoolean> stopped = new ArrayList<>();
-    for (ParleyClient user : users) {
+    for (ParleyClientImpl user : users) {
       stopped.add(new AtomicBoolean());
       talk(vertx, user, new Recipient.Peer(listener.address()), stopped.get(stopped.size() - 1));
     }
@@ -180,7 +180,7 @@ class BalancerTest {
         RESTARTS, answers.size(), heard.size(), sent.size());
   }
 
-  private void listen(ParleyClient listener) {
+  private void listen(ParleyClientImpl listener) {
     AtomicBoolean isReady = new AtomicBoolean();
     listener
         .events()
@@ -197,7 +197,7 @@ class BalancerTest {
   }
 
   /** Sends a message and reads the chat, again and again. */
-  private void talk(Vertx vertx, ParleyClient user, Recipient to, AtomicBoolean stopped) {
+  private void talk(Vertx vertx, ParleyClientImpl user, Recipient to, AtomicBoolean stopped) {
     if (isOver) {
       stopped.set(true);
       return;

@@ -2,7 +2,7 @@ package dev.parley.cli;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -55,7 +55,7 @@ final class Chatter {
   private final int messagesToAMove;
   private final Random random = new Random(1);
   private final List<Person> people = new ArrayList<>();
-  private final List<ParleyClient> senders = new ArrayList<>();
+  private final List<ParleyClientImpl> senders = new ArrayList<>();
   private final Map<Long, Long> dueNanos = new ConcurrentHashMap<>();
   private final LongAdder unanswered = new LongAdder();
   private volatile long sent;
@@ -74,8 +74,8 @@ final class Chatter {
     }
   }
 
-  private ParleyClient client(int node, SigningKey key) {
-    return ParleyClient.create(vertx, ClientOptions.of(nodes.get(node), key));
+  private ParleyClientImpl client(int node, SigningKey key) {
+    return ParleyClientImpl.create(vertx, ClientOptions.of(nodes.get(node), key));
   }
 
   boolean allListen() {
@@ -120,7 +120,7 @@ final class Chatter {
     int from = random.nextInt(people.size());
     Person friend = people.get((from + 1 + random.nextInt(FRIENDS)) % people.size());
     Recipient to = new Recipient.Peer(friend.key.address());
-    ParleyClient client =
+    ParleyClientImpl client =
         senders.get(random.nextInt(senders.size())).signedBy(people.get(from).key);
     byte[] noise = new byte[150];
     random.nextBytes(noise);
@@ -169,7 +169,7 @@ final class Chatter {
 
     private final SigningKey key;
     private int node;
-    private volatile ParleyClient listening;
+    private volatile ParleyClientImpl listening;
     private volatile String cursor;
     private volatile boolean isReady;
 
@@ -180,8 +180,8 @@ final class Chatter {
 
     void listenAtNextNode() {
       node = (node + 1) % nodes.size();
-      ParleyClient before = listening;
-      ParleyClient client = client(node, key);
+      ParleyClientImpl before = listening;
+      ParleyClientImpl client = client(node, key);
       listening = client;
       if (before != null) {
         before.close();

@@ -9,7 +9,7 @@ import dev.parley.cli.load.LoadReport;
 import dev.parley.cli.load.LoadRun;
 import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -191,7 +191,7 @@ final class ClusterBenchmark {
             false,
             prefill,
             1);
-    ParleyClient client = client(setup);
+    ParleyClientImpl client = client(setup);
     LoadReport report =
         new LoadRun(
                 plan,
@@ -205,7 +205,7 @@ final class ClusterBenchmark {
   }
 
   private void measureListeners(Setup setup) throws Exception {
-    ParleyClient writer = client(setup);
+    ParleyClientImpl writer = client(setup);
     try (EventListeners listeners = new EventListeners(LISTENERS)) {
       Hash chat = await(writer.groups().create(ChatKind.GROUP, "all")).chat();
       for (Address user : listeners.users()) {
@@ -249,8 +249,9 @@ final class ClusterBenchmark {
     return TLS_CONNECTIONS;
   }
 
-  private ParleyClient client(Setup setup) throws Exception {
-    return ParleyClient.create(vertx, ClientOptions.of(setup.front().url(), SigningKey.random()));
+  private ParleyClientImpl client(Setup setup) throws Exception {
+    return ParleyClientImpl.create(
+        vertx, ClientOptions.of(setup.front().url(), SigningKey.random()));
   }
 
   private static void print(String process, List<Double> rounds) {

@@ -7,10 +7,10 @@ import dev.parley.Programs;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.e2ee.Protection;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
@@ -135,9 +135,9 @@ class EmbeddingIT {
 
   private static void assertAnswersEncrypted(JarTalker program) {
     Recipient bot = new Recipient.Peer(Address.parse(wordAfter("Write to the bot ", program)));
-    ChatClient alice =
-        ChatClient.create(
-            vertx, ClientOptions.of(chat, SigningKey.random()), ChatStorage.inMemory());
+    ChatClientImpl alice =
+        ChatClientImpl.create(
+            vertx, ClientOptions.of(chat, SigningKey.random()), ChatStorageImpl.inMemory());
     await(alice.encrypted().keys().publish());
 
     await()

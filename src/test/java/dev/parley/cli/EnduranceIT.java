@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
@@ -119,8 +119,8 @@ class EnduranceIT {
   private void startNetwork() throws Exception {
     JarNode first = start("--private");
     await().until(() -> first.output().matches("(?s).*#join=\\S+\n"));
-    ParleyClient admin =
-        ParleyClient.create(vertx, ClientOptions.of(first.url(), SigningKey.random()));
+    ParleyClientImpl admin =
+        ParleyClientImpl.create(vertx, ClientOptions.of(first.url(), SigningKey.random()));
     JoinLink firstLink = JoinLink.parse(first.output().substring(first.output().lastIndexOf(' ')));
     await(LinkClient.of(admin).join(firstLink));
     List<SigningKey> people = Stream.generate(SigningKey::random).limit(LISTENERS).toList();
@@ -151,7 +151,7 @@ class EnduranceIT {
 
   /** Opens a stream, and returns the first event that says how that went. */
   private LiveEvent open(URI node, SigningKey key, String cursor) throws Exception {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(node, key));
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(node, key));
     Promise<LiveEvent> first = Promise.promise();
     client
         .events(cursor)

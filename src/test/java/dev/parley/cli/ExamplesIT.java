@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.Protection;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import io.vertx.core.Vertx;
@@ -44,7 +44,7 @@ class ExamplesIT {
   private static Vertx vertx;
   private static ApiNode node;
   private static Recipient bot;
-  private static ParleyClient alice;
+  private static ParleyClientImpl alice;
 
   @BeforeAll
   static void start() throws Exception {
@@ -52,7 +52,7 @@ class ExamplesIT {
     node = ApiNode.start(directory.resolve("data"));
     bot =
         new Recipient.Peer(Address.parse(Shell.newKey(directory.resolve("bot.json"), PASSPHRASE)));
-    alice = ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
+    alice = ParleyClientImpl.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
   }
 
   @AfterAll
@@ -80,8 +80,8 @@ class ExamplesIT {
     Recipient secret = new Recipient.Peer(address);
     Files.writeString(home.resolve("SecretBot.java"), example("build/bots.md", "class SecretBot"));
     SigningKey key = SigningKey.random();
-    ChatClient bob =
-        ChatClient.create(vertx, ClientOptions.of(node.url(), key), ChatStorage.inMemory());
+    ChatClientImpl bob =
+        ChatClientImpl.create(vertx, ClientOptions.of(node.url(), key), ChatStorageImpl.inMemory());
     await(bob.encrypted().keys().publish());
 
     Process running =

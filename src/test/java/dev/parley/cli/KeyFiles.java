@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.client.e2ee.OwnKeys;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.TestWallet;
@@ -16,7 +16,7 @@ public final class KeyFiles {
   /** Returns the address of the new user. */
   public static String create(String file, String passphrase) {
     SigningKey key = TestWallet.create(Path.of(file), passphrase);
-    ChatStorage storage = TestStorage.beside(Path.of(file), key);
+    ChatStorageImpl storage = TestStorage.beside(Path.of(file), key);
     OwnKeys.create(storage.keys(), new SecureRandom());
     storage.release();
     return key.address().toString();

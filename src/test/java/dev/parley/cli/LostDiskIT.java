@@ -8,7 +8,7 @@ import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -122,7 +122,8 @@ class LostDiskIT {
       network.makeSiblings();
       network.hide();
       network.embedAll();
-      ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(network.url(0), user));
+      ParleyClientImpl client =
+          ParleyClientImpl.create(vertx, ClientOptions.of(network.url(0), user));
       Callable<Receipt> send =
           () -> await(client.send(round.dialog(), Draft.text("hello"), WriteConcern.REPLICATED));
       Receipt safe = await().atMost(PATIENCE).until(send, Receipt::isReplicated);
@@ -132,7 +133,8 @@ class LostDiskIT {
       network.terminate(0);
 
       assertThat(unsafe.status()).isEqualTo("committed");
-      ParleyClient survivor = ParleyClient.create(vertx, ClientOptions.of(network.url(1), user));
+      ParleyClientImpl survivor =
+          ParleyClientImpl.create(vertx, ClientOptions.of(network.url(1), user));
       assertThat(stored(survivor, round.dialog()))
           .contains(safe.key())
           .doesNotContain(unsafe.key());
@@ -180,10 +182,11 @@ class LostDiskIT {
   }
 
   private void startSenders(BalancedNetwork network) throws Exception {
-    ParleyClient client = network.client(ClientOptions.of(network.url(), user).withRetry(PATIENCE));
+    ParleyClientImpl client =
+        network.client(ClientOptions.of(network.url(), user).withRetry(PATIENCE));
     await(LinkClient.of(client).join(JoinLink.parse(network.invite())));
     for (int node = 0; node < NODES; node++) {
-      ParleyClient direct = network.client(ClientOptions.of(network.url(node), user));
+      ParleyClientImpl direct = network.client(ClientOptions.of(network.url(node), user));
       await()
           .alias("the join at each node")
           .atMost(PATIENCE)
@@ -197,7 +200,7 @@ class LostDiskIT {
     }
   }
 
-  private void send(ParleyClient client, Promise<Void> end) {
+  private void send(ParleyClientImpl client, Promise<Void> end) {
     if (isOver) {
       end.complete();
       return;
@@ -236,7 +239,8 @@ class LostDiskIT {
 
   /** Waits until a node itself lists all that was confirmed in these rounds so far. */
   private void awaitAllOn(BalancedNetwork network, int node, List<Round> checked) throws Exception {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(network.url(node), user));
+    ParleyClientImpl client =
+        ParleyClientImpl.create(vertx, ClientOptions.of(network.url(node), user));
     for (Round one : checked) {
       Set<Hash> missing = new HashSet<>(one.confirmed());
       await()
@@ -251,7 +255,7 @@ class LostDiskIT {
     await(client.close());
   }
 
-  private static Set<Hash> stored(ParleyClient client, Recipient dialog) throws Exception {
+  private static Set<Hash> stored(ParleyClientImpl client, Recipient dialog) throws Exception {
     Set<Hash> stored = new HashSet<>();
     MessageFilter filter = MessageFilter.latest(500);
     while (true) {

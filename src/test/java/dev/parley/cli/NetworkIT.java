@@ -9,7 +9,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -49,7 +49,7 @@ class NetworkIT {
   private final Vertx vertx = Vertx.vertx();
   private final SigningKey ann = SigningKey.random();
   private final SigningKey bob = SigningKey.random();
-  private final List<ParleyClient> clients = new ArrayList<>();
+  private final List<ParleyClientImpl> clients = new ArrayList<>();
   private JarNetwork network;
 
   @AfterEach
@@ -67,7 +67,7 @@ class NetworkIT {
     awaitPeers();
     for (int from = 0; from < 3; from++) {
       SigningKey author = SigningKey.random();
-      ParleyClient client = as(author, from);
+      ParleyClientImpl client = as(author, from);
       Recipient.Peer to = new Recipient.Peer(bob.address());
       Receipt message = await(client.send(to, Draft.text("from " + from), WriteConcern.COMMITTED));
       Hash group = await(client.groups().create(ChatKind.GROUP, "of " + from)).chat();
@@ -76,7 +76,7 @@ class NetworkIT {
       await(client.markRead(to, message.hlc()));
 
       for (int at = 0; at < 3; at++) {
-        ParleyClient there = as(author, at);
+        ParleyClientImpl there = as(author, at);
         eventually(() -> !await(there.messages(to, MessageFilter.latest(1))).messages().isEmpty());
         eventually(() -> members(there, group).size() == 2);
         eventually(() -> await(there.identity(author.address())).isPresent());
@@ -121,7 +121,7 @@ class NetworkIT {
     await(as(ann, 0).groups().add(group, bob.address(), Role.MEMBER));
     await(as(ann, 0).groups().add(group, cat.address(), Role.MEMBER));
     for (int at = 0; at < 3; at++) {
-      ParleyClient there = as(ann, at);
+      ParleyClientImpl there = as(ann, at);
       eventually(() -> members(there, group).size() == 3);
     }
 
@@ -142,7 +142,7 @@ class NetworkIT {
             cat.address() + " admin",
             dan.address() + " member");
     for (int at = 0; at < 3; at++) {
-      ParleyClient there = as(ann, at);
+      ParleyClientImpl there = as(ann, at);
       eventually(() -> Set.copyOf(members(there, group)).equals(Set.copyOf(all)));
     }
     network.terminateAll();
@@ -180,7 +180,7 @@ class NetworkIT {
     // Half a minute is what a node allows its clients; an hour is too much for them.
     await(as(ann, 1).send(to, Draft.text("from the future"), WriteConcern.COMMITTED));
     await(as(ann, 0).send(to, Draft.text("from the present"), WriteConcern.COMMITTED));
-    ParleyClient late = as(ann, 2, Duration.ofHours(-1));
+    ParleyClientImpl late = as(ann, 2, Duration.ofHours(-1));
     await(late.send(to, Draft.text("from the past"), WriteConcern.COMMITTED));
 
     eventually(() -> texts(as(ann, 0), to) == 3);
@@ -194,19 +194,19 @@ class NetworkIT {
 
   private void awaitPeers() throws Exception {
     for (int node = 0; node < 3; node++) {
-      ParleyClient client = as(ann, node);
+      ParleyClientImpl client = as(ann, node);
       eventually(() -> await(client.status()).getInteger("peers") == 2);
     }
   }
 
-  private ParleyClient as(SigningKey key, int node) throws Exception {
+  private ParleyClientImpl as(SigningKey key, int node) throws Exception {
     return as(key, node, Duration.ZERO);
   }
 
-  private ParleyClient as(SigningKey key, int node, Duration ahead) throws Exception {
+  private ParleyClientImpl as(SigningKey key, int node, Duration ahead) throws Exception {
     InstantSource clock = () -> InstantSource.system().instant().plus(ahead);
-    ParleyClient client =
-        ParleyClient.create(vertx, ClientOptions.of(network.url(node), key).withClock(clock));
+    ParleyClientImpl client =
+        ParleyClientImpl.create(vertx, ClientOptions.of(network.url(node), key).withClock(clock));
     clients.add(client);
     return client;
   }
@@ -219,7 +219,7 @@ class NetworkIT {
     return writing;
   }
 
-  private static List<String> members(ParleyClient client, Hash group) throws Exception {
+  private static List<String> members(ParleyClientImpl client, Hash group) throws Exception {
     MemberPage page = await(client.groups().members(group, 100, null).otherwise((MemberPage) null));
     return page == null ? List.of() : page.members().stream().map(NetworkIT::nameAndRole).toList();
   }
@@ -228,7 +228,7 @@ class NetworkIT {
     return member.address() + " " + member.role();
   }
 
-  private static int texts(ParleyClient client, Recipient with) throws Exception {
+  private static int texts(ParleyClientImpl client, Recipient with) throws Exception {
     return await(client.messages(with, MessageFilter.latest(10))).messages().size();
   }
 

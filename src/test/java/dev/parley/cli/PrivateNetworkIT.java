@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -36,8 +36,8 @@ class PrivateNetworkIT {
     return JoinLink.parse(node.output().substring(node.output().lastIndexOf(' ')));
   }
 
-  private static ParleyClient client(JarNode node, SigningKey key) throws IOException {
-    return ParleyClient.blocking(ClientOptions.of(node.url(), key));
+  private static ParleyClientImpl client(JarNode node, SigningKey key) throws IOException {
+    return ParleyClientImpl.blocking(ClientOptions.of(node.url(), key));
   }
 
   private String invite(String option) throws Exception {
@@ -54,14 +54,14 @@ class PrivateNetworkIT {
       await(LinkClient.of(client(a, ada)).join(firstLink(a)));
       String link = invite("--for-node");
       try (JarNode b = JarNode.in(directory, NONE, "--data", "b", "--join", link)) {
-        ParleyClient atB = client(b, ben);
+        ParleyClientImpl atB = client(b, ben);
         JoinLink forBen = JoinLink.parse(invite("--uses=1"));
         await().ignoreExceptions().until(() -> await(LinkClient.of(atB).join(forBen)) != null);
 
         await(
             atB.send(new Recipient.Peer(ada.address()), Draft.text("hi"), WriteConcern.COMMITTED));
 
-        ParleyClient atA = client(a, ada);
+        ParleyClientImpl atA = client(a, ada);
         Recipient withBen = new Recipient.Peer(ben.address());
         await()
             .untilAsserted(
@@ -85,7 +85,7 @@ class PrivateNetworkIT {
     killWhenItHas(data.resolve("url"));
 
     try (JarNode node = JarNode.in(directory, NONE, "--data", "a")) {
-      ParleyClient ada = client(node, SigningKey.random());
+      ParleyClientImpl ada = client(node, SigningKey.random());
       await(LinkClient.of(ada).join(firstLink(node)));
 
       assertThat(await(ada.requests().get("/network", json -> json)).getString("role"))

@@ -7,7 +7,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -80,8 +80,8 @@ final class Workload {
   private final AtomicInteger uploading = new AtomicInteger();
   private final AtomicInteger purges = new AtomicInteger();
   private final AtomicInteger withdrawals = new AtomicInteger();
-  private ParleyClient ada;
-  private ParleyClient ben;
+  private ParleyClientImpl ada;
+  private ParleyClientImpl ben;
   private Spammer spammer;
   private Chat lastPurged;
   private Chat unchecked;
@@ -110,7 +110,7 @@ final class Workload {
   }
 
   private void connect(URI node) {
-    ada = ParleyClient.create(vertx, ClientOptions.of(node, adaKey).withClock(clock));
+    ada = ParleyClientImpl.create(vertx, ClientOptions.of(node, adaKey).withClock(clock));
     ben = ada.signedBy(benKey);
   }
 
@@ -210,7 +210,7 @@ final class Workload {
       chats.add(chatOf(next));
       spammer = next;
     }
-    ParleyClient client = ada.signedBy(spammer.key);
+    ParleyClientImpl client = ada.signedBy(spammer.key);
     if (spammer.upload == null) {
       spammer.upload = announce(client, random);
       upload(client, spammer.upload.file());
@@ -262,7 +262,7 @@ final class Workload {
     return receipt;
   }
 
-  private void send(ParleyClient from, Recipient to, int count, Random random, Set<Hash> noted)
+  private void send(ParleyClientImpl from, Recipient to, int count, Random random, Set<Hash> noted)
       throws Exception {
     List<Future<Receipt>> sent = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -285,7 +285,7 @@ final class Workload {
   }
 
   /** Writes the record of a new file. */
-  private Announced announce(ParleyClient author, Random random) throws Exception {
+  private Announced announce(ParleyClientImpl author, Random random) throws Exception {
     Sample sample = new Sample(1_000 + random.nextInt(600_000), random.nextLong());
     SampleFile file = SampleFile.of(author.address(), sample.size(), sample.seed());
     Receipt receipt = await(author.putFile(toBen(), file.id(), file.size()));
@@ -294,7 +294,7 @@ final class Workload {
     return new Announced(file, receipt.key());
   }
 
-  private void upload(ParleyClient author, SampleFile file) throws Exception {
+  private void upload(ParleyClientImpl author, SampleFile file) throws Exception {
     uploading.incrementAndGet();
     try {
       for (int index = Ledger.LIST; index < file.pieces().size(); index++) {

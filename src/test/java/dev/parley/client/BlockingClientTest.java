@@ -32,15 +32,15 @@ class BlockingClientTest {
 
   @TempDir private Path data;
 
-  private static ParleyClient client(URI node) {
-    return ParleyClient.blocking(ClientOptions.of(node, SigningKey.random()));
+  private static ParleyClientImpl client(URI node) {
+    return ParleyClientImpl.blocking(ClientOptions.of(node, SigningKey.random()));
   }
 
   @Test
   void sends_reads_and_reports_refusals_like_the_asynchronous_client() {
     try (ApiNode node = ApiNode.start(data)) {
-      ParleyClient alice = client(node.url());
-      ParleyClient bob = client(node.url());
+      ParleyClientImpl alice = client(node.url());
+      ParleyClientImpl bob = client(node.url());
       Recipient toBob = new Recipient.Peer(bob.address());
       Recipient toAlice = new Recipient.Peer(alice.address());
 
@@ -57,7 +57,8 @@ class BlockingClientTest {
 
       ClientOptions late =
           ClientOptions.of(node.url(), SigningKey.random()).withClock(() -> Instant.EPOCH);
-      assertThat(ParleyClient.blocking(late).send(toBob, Draft.text("hi"), WriteConcern.ACCEPTED))
+      assertThat(
+              ParleyClientImpl.blocking(late).send(toBob, Draft.text("hi"), WriteConcern.ACCEPTED))
           .extracting(Future::cause)
           .isInstanceOfSatisfying(
               ApiException.class,
@@ -82,8 +83,8 @@ class BlockingClientTest {
     ClientOptions options =
         ClientOptions.of(URI.create("https://127.0.0.1:" + port), SigningKey.random());
 
-    for (ParleyClient client :
-        List.of(ParleyClient.blocking(options), ParleyClient.create(vertx, options))) {
+    for (ParleyClientImpl client :
+        List.of(ParleyClientImpl.blocking(options), ParleyClientImpl.create(vertx, options))) {
       assertThat(failure(client.node()))
           .isInstanceOf(UnreachableException.class)
           .hasMessageContaining("not from an authority that this machine trusts");
@@ -97,7 +98,7 @@ class BlockingClientTest {
       Duration soon = Duration.ofMillis(50);
       ClientOptions options =
           ClientOptions.of(url, SigningKey.random()).withTimeouts(Duration.ofSeconds(5), soon);
-      assertThat(ParleyClient.blocking(options).node().cause())
+      assertThat(ParleyClientImpl.blocking(options).node().cause())
           .isInstanceOf(UnreachableException.class)
           .hasMessageEndingWith("no answer in time");
     }

@@ -51,8 +51,8 @@ class EventStreamTest {
     node = new ScriptedNode(vertx);
   }
 
-  private ParleyClient client(URI... nodes) {
-    return ParleyClient.create(vertx, ClientOptions.of(List.of(nodes), alice));
+  private ParleyClientImpl client(URI... nodes) {
+    return ParleyClientImpl.create(vertx, ClientOptions.of(List.of(nodes), alice));
   }
 
   private ReceivedEvents events(URI... nodes) {
@@ -150,7 +150,7 @@ class EventStreamTest {
   void a_paused_stream_ends_with_its_vertx() throws Exception {
     Vertx own = Vertx.vertx();
     ReadStream<LiveEvent> stream =
-        ParleyClient.create(own, ClientOptions.of(node.url(), alice)).events();
+        ParleyClientImpl.create(own, ClientOptions.of(node.url(), alice)).events();
     ReceivedEvents events = new ReceivedEvents(stream);
     node.accept().ready("1");
     events.next(Ready.class);
@@ -223,7 +223,7 @@ class EventStreamTest {
   void a_quiet_stream_renews_its_cursor() throws Exception {
     AtomicReference<Instant> time = new AtomicReference<>(Instant.now());
     ClientOptions options = ClientOptions.of(node.url(), alice).withClock(time::get);
-    ReceivedEvents events = new ReceivedEvents(ParleyClient.create(vertx, options).events());
+    ReceivedEvents events = new ReceivedEvents(ParleyClientImpl.create(vertx, options).events());
     Stream stream = node.accept().ready("1");
     events.next(Ready.class);
     time.updateAndGet(now -> now.plusSeconds(301));
@@ -280,7 +280,7 @@ class EventStreamTest {
 
   @Test
   void the_stream_ends_with_its_client() throws Exception {
-    ParleyClient client = client(node.url());
+    ParleyClientImpl client = client(node.url());
     ReceivedEvents events = new ReceivedEvents(client.events());
     node.accept().ready("1");
     events.next(Ready.class);
@@ -325,7 +325,7 @@ class EventStreamTest {
 
   @Test
   void an_invalid_cursor_is_refused_before_anything_is_sent() {
-    ParleyClient client = client(node.url());
+    ParleyClientImpl client = client(node.url());
     assertThatThrownBy(() -> client.events("1&x=2")).isInstanceOf(Malformed.class);
   }
 }

@@ -59,8 +59,8 @@ class FailoverTest {
     proxy = new LossyProxy(vertx, one.url());
   }
 
-  private ParleyClient client(SigningKey key, URI... nodes) {
-    return ParleyClient.create(vertx, ClientOptions.of(List.of(nodes), key));
+  private ParleyClientImpl client(SigningKey key, URI... nodes) {
+    return ParleyClientImpl.create(vertx, ClientOptions.of(List.of(nodes), key));
   }
 
   private List<Hash> messages(ApiNode node) {
@@ -74,7 +74,7 @@ class FailoverTest {
 
   @Test
   void an_absent_node_is_skipped() {
-    ParleyClient client = client(alice, ABSENT, other.url());
+    ParleyClientImpl client = client(alice, ABSENT, other.url());
     await(client.send(toBob, Draft.text("hi"), WriteConcern.ACCEPTED));
     assertThat(messages(other)).hasSize(1);
     assertThat(await(client.node()).peerId()).isEqualTo(other.peerId());
@@ -95,7 +95,7 @@ class FailoverTest {
   @Test
   void a_group_whose_answer_was_lost_is_the_same_at_the_next_node() {
     proxy.loseAnswers();
-    ParleyClient client = client(alice, proxy.url(), other.url());
+    ParleyClientImpl client = client(alice, proxy.url(), other.url());
     Hash chat =
         await(client.groups().create(ChatKind.GROUP, "Tea", Map.of(bob.address(), Role.MEMBER)))
             .chat();
@@ -111,7 +111,7 @@ class FailoverTest {
   @Test
   void if_no_node_confirms_a_message_the_program_learns_its_id() {
     proxy.loseAnswers();
-    ParleyClient client = client(alice, proxy.url());
+    ParleyClientImpl client = client(alice, proxy.url());
     UnconfirmedException lost =
         (UnconfirmedException)
             await(
@@ -125,7 +125,7 @@ class FailoverTest {
 
   @Test
   void a_refused_request_is_not_retried_at_another_node() {
-    ParleyClient client = client(alice, one.url(), other.url());
+    ParleyClientImpl client = client(alice, one.url(), other.url());
     assertThatThrownBy(() -> await(client.groups().members(Hash.of(new byte[32]), 10, null)))
         .hasCauseInstanceOf(ApiException.class);
     assertThat(await(client.node()).peerId()).isEqualTo(one.peerId());
@@ -139,7 +139,7 @@ class FailoverTest {
     ClientOptions options =
         ClientOptions.of(List.of(url, other.url()), alice)
             .withTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(2));
-    assertThat(await(ParleyClient.create(vertx, options).node()).peerId())
+    assertThat(await(ParleyClientImpl.create(vertx, options).node()).peerId())
         .isEqualTo(other.peerId());
   }
 }

@@ -62,7 +62,7 @@ class HangingNodeTest {
       Vertx vertx, @TempDir Path data) throws InterruptedException {
     try (ApiNode node = ApiNode.start(data)) {
       ClientOptions options = ClientOptions.of(relay(vertx, node.url()), SigningKey.random());
-      ParleyClient client = ParleyClient.create(vertx, options);
+      ParleyClientImpl client = ParleyClientImpl.create(vertx, options);
       client.requests().nodes().learn(Map.of(node.url(), node.peerId()));
       BlockingQueue<LiveEvent> events = new LinkedBlockingQueue<>();
       client.events(null).handler(events::add);

@@ -33,9 +33,9 @@ class LiveEventsTest {
     try (ApiNode node = ApiNode.start(data)) {
       InstantSource late = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(-5));
       ClientOptions options = ClientOptions.of(node.url(), SigningKey.random());
-      ParleyClient alice = ParleyClient.create(vertx, options.withClock(late));
-      ParleyClient bob =
-          ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
+      ParleyClientImpl alice = ParleyClientImpl.create(vertx, options.withClock(late));
+      ParleyClientImpl bob =
+          ParleyClientImpl.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
       Recipient toAlice = new Recipient.Peer(alice.address());
       Recipient toBob = new Recipient.Peer(bob.address());
       ReceivedEvents events = new ReceivedEvents(alice.events());

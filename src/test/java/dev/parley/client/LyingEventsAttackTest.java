@@ -39,7 +39,7 @@ class LyingEventsAttackTest {
   }
 
   private ReceivedEvents events(ClientOptions options) {
-    return new ReceivedEvents(ParleyClient.create(vertx, options).events());
+    return new ReceivedEvents(ParleyClientImpl.create(vertx, options).events());
   }
 
   private Message fromBob(String text) {

@@ -40,8 +40,8 @@ class ParleyClientTest {
   private static Vertx vertx;
   private static ApiNode node;
 
-  private final ParleyClient alice = client();
-  private final ParleyClient bob = client();
+  private final ParleyClientImpl alice = client();
+  private final ParleyClientImpl bob = client();
 
   @BeforeAll
   static void start() {
@@ -55,11 +55,11 @@ class ParleyClientTest {
     await(vertx.close());
   }
 
-  private static ParleyClient client() {
-    return ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
+  private static ParleyClientImpl client() {
+    return ParleyClientImpl.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
   }
 
-  private static Recipient to(ParleyClient client) {
+  private static Recipient to(ParleyClientImpl client) {
     return new Recipient.Peer(client.address());
   }
 
@@ -135,7 +135,7 @@ class ParleyClientTest {
     ClientOptions options =
         ClientOptions.of(node.url(), SigningKey.random())
             .withSignatureVersion(SigningString.PERSONAL_SIGN);
-    ParleyClient wallet = ParleyClient.create(vertx, options);
+    ParleyClientImpl wallet = ParleyClientImpl.create(vertx, options);
     await(wallet.send(to(bob), Draft.text("from a wallet"), WriteConcern.ACCEPTED));
 
     assertThat(texts(bob.messages(to(wallet), MessageFilter.latest(1))))
@@ -269,20 +269,20 @@ class ParleyClientTest {
         .hasMessage("blob must be at most 8192 bytes");
   }
 
-  private static ParleyClient clientAhead(Duration skew) {
+  private static ParleyClientImpl clientAhead(Duration skew) {
     InstantSource clock = InstantSource.offset(InstantSource.system(), skew);
     ClientOptions options = ClientOptions.of(node.url(), SigningKey.random()).withClock(clock);
-    return ParleyClient.create(vertx, options);
+    return ParleyClientImpl.create(vertx, options);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PT95S", "-PT1H1M"})
   void a_wrong_clock_is_corrected_with_the_time_of_the_node(Duration skew) {
-    ParleyClient ahead = clientAhead(skew);
+    ParleyClientImpl ahead = clientAhead(skew);
     Hash chat = await(ahead.groups().create(ChatKind.GROUP, "Tea")).chat();
     await(ahead.send(new Recipient.Group(chat), Draft.text("milk?"), WriteConcern.ACCEPTED));
 
-    ParleyClient other = clientAhead(skew);
+    ParleyClientImpl other = clientAhead(skew);
     Receipt receipt = await(other.send(to(bob), Draft.text("hi"), WriteConcern.ACCEPTED));
     assertThat(Math.abs(receipt.ts() - Hlc.physicalMs(receipt.hlc()))).isLessThan(30_000);
   }

@@ -69,8 +69,8 @@ class ProxiedClientTest {
       Vertx vertx = Vertx.vertx();
       for (String url : urls) {
         ClientOptions options = ClientOptions.of(URI.create(url), SigningKey.random());
-        for (ParleyClient client :
-            List.of(ParleyClient.blocking(options), ParleyClient.create(vertx, options))) {
+        for (ParleyClientImpl client :
+            List.of(ParleyClientImpl.blocking(options), ParleyClientImpl.create(vertx, options))) {
           Throwable e = failure(client.node());
           System.out.println(
               e instanceof ApiException answer ? "status " + answer.status() : e.getMessage());

@@ -19,7 +19,7 @@ public final class SteeredHttp implements HttpTransport.Http {
   private final String proxy;
   private final LongFunction<Future<Void>> pauses;
   private final AtomicInteger running = new AtomicInteger();
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private HttpTransport.Http real;
 
   /**
@@ -36,10 +36,10 @@ public final class SteeredHttp implements HttpTransport.Http {
               return this;
             },
             options);
-    this.client = new ParleyClient(vertx, requests);
+    this.client = new ParleyClientImpl(vertx, requests);
   }
 
-  public ParleyClient client() {
+  public ParleyClientImpl client() {
     return client;
   }
 

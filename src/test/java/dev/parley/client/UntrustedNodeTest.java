@@ -44,7 +44,7 @@ class UntrustedNodeTest {
 
   private Vertx vertx;
   private HttpServer server;
-  private ParleyClient client;
+  private ParleyClientImpl client;
   private JsonObject answer = new JsonObject();
   private int status = 200;
   private int nodeRequests;
@@ -66,7 +66,7 @@ class UntrustedNodeTest {
                       }
                     })
                 .listen(0, "127.0.0.1"));
-    client = ParleyClient.create(vertx, ClientOptions.of(url(), reader));
+    client = ParleyClientImpl.create(vertx, ClientOptions.of(url(), reader));
   }
 
   private URI url() {
@@ -222,7 +222,7 @@ class UntrustedNodeTest {
     ClientOptions options =
         ClientOptions.of(URI.create("http://127.0.0.1:" + silent.actualPort()), reader)
             .withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200));
-    assertThat(failure(ParleyClient.create(vertx, options).node()))
+    assertThat(failure(ParleyClientImpl.create(vertx, options).node()))
         .isInstanceOf(UnreachableException.class)
         .hasMessageContaining("no answer in time");
   }
@@ -230,7 +230,7 @@ class UntrustedNodeTest {
   @Test
   void an_absent_node_is_unreachable() {
     ClientOptions options = ClientOptions.of(URI.create("http://127.0.0.1:1"), reader);
-    assertThat(failure(ParleyClient.create(vertx, options).node()))
+    assertThat(failure(ParleyClientImpl.create(vertx, options).node()))
         .isInstanceOf(UnreachableException.class)
         .hasMessage("cannot reach http://127.0.0.1:1: connection refused; is the node running?");
   }

@@ -14,7 +14,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
@@ -80,9 +80,9 @@ class ClusterTest {
   private static Parley store;
   private static Parley front;
 
-  private final ParleyClient alice = client();
-  private final ParleyClient bob = client();
-  private final ParleyClient carol = client();
+  private final ParleyClientImpl alice = client();
+  private final ParleyClientImpl bob = client();
+  private final ParleyClientImpl carol = client();
 
   @BeforeAll
   static void start() {
@@ -125,16 +125,16 @@ class ClusterTest {
         BlockedLoops.options(), new ClusterOptions(LOOPBACK, port, 0, members, SECRET));
   }
 
-  private static ParleyClient client() {
+  private static ParleyClientImpl client() {
     URI url = URI.create("http://" + LOOPBACK + ":" + front.httpPort());
-    return ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
+    return ParleyClientImpl.create(serving, ClientOptions.of(url, SigningKey.random()));
   }
 
-  private static Recipient to(ParleyClient client) {
+  private static Recipient to(ParleyClientImpl client) {
     return new Recipient.Peer(client.address());
   }
 
-  private static List<String> read(ParleyClient reader, Recipient with) {
+  private static List<String> read(ParleyClientImpl reader, Recipient with) {
     return await(reader.messages(with, MessageFilter.latest(50))).messages().stream()
         .map(SignedMessage::text)
         .toList();
@@ -349,7 +349,8 @@ class ClusterTest {
     // The cluster still lists the address of a killed process, and nothing answers there.
     await(serving.eventBus().consumer(alone.addresses().writer(), lost -> {}).completion());
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
-    ParleyClient dave = ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
+    ParleyClientImpl dave =
+        ParleyClientImpl.create(serving, ClientOptions.of(url, SigningKey.random()));
 
     Throwable failure =
         catchThrowable(() -> await(dave.send(to(bob), Draft.text("?"), WriteConcern.ACCEPTED)));
@@ -370,8 +371,9 @@ class ClusterTest {
         Parley.create(serving, frontOptions(club.keyFile()).withAccess(Access.OPEN));
     Parley keeper = storeOnly(club);
     Parley door = await(starting);
-    ParleyClient ada =
-        ParleyClient.create(serving, ClientOptions.of(TestNetwork.url(door), SigningKey.random()));
+    ParleyClientImpl ada =
+        ParleyClientImpl.create(
+            serving, ClientOptions.of(TestNetwork.url(door), SigningKey.random()));
 
     assertThat(door.networkId()).isEqualTo(keeper.networkId());
     assertThat(refusal(ada.conversations(1, null)).code()).isEqualTo("not_invited");
@@ -406,7 +408,8 @@ class ClusterTest {
     ParleyOptions lonely = ParleyOptions.at(directory.resolve("lonely"));
     Parley alone = frontWhoseStoreHasStopped(lonely);
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
-    ParleyClient dave = ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
+    ParleyClientImpl dave =
+        ParleyClientImpl.create(serving, ClientOptions.of(url, SigningKey.random()));
 
     ApiException refusal = refusal(dave.send(to(bob), Draft.text("?"), WriteConcern.ACCEPTED));
 

@@ -8,7 +8,7 @@ import dev.parley.Wait;
 import dev.parley.client.ApiException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -61,7 +61,7 @@ class HandBackTest {
     try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       SigningKey adaKey = network.addPerson(Role.ADMIN);
       SigningKey xaverKey = network.addPerson(Role.MEMBER);
-      ParleyClient ada = network.client(network.first(), adaKey);
+      ParleyClientImpl ada = network.client(network.first(), adaKey);
       String oldCursor = firstEvent(ada, null).cursor();
       Backup backup = backUp(network.data("first"));
 
@@ -90,8 +90,8 @@ class HandBackTest {
               restored.addresses().stamped(),
               all -> all.body().records().forEach(record -> gossiped.add(record.key())));
       ada = network.client(restored, adaKey);
-      ParleyClient ben = network.client(restored, benKey);
-      ParleyClient xaver = network.client(restored, xaverKey);
+      ParleyClientImpl ben = network.client(restored, benKey);
+      ParleyClientImpl xaver = network.client(restored, xaverKey);
       assertThat(await(xaver.conversations(1, null))).isNotNull();
 
       List<SignedRecord> lost = missing(ada, "ops", ops);
@@ -112,7 +112,7 @@ class HandBackTest {
       JoinLink forNode = await(LinkClient.of(ada).forNode(LinkOptions.NODE)).link();
       Parley second = network.start("second", options -> options.withJoinLink(forNode));
       network.converged();
-      ParleyClient there = network.client(second, benKey);
+      ParleyClientImpl there = network.client(second, benKey);
       assertThat(await(there.groups().ops(group))).hasSize(5).isSubsetOf(ops);
       assertThat(await(there.recordPage(chat, MessageFilter.latest(10))).records())
           .extracting(Message::signed)
@@ -128,14 +128,14 @@ class HandBackTest {
         .backup();
   }
 
-  private static LiveEvent firstEvent(ParleyClient client, String after) {
+  private static LiveEvent firstEvent(ParleyClientImpl client, String after) {
     BlockingQueue<LiveEvent> events = new LinkedBlockingQueue<>();
     client.events(after).handler(events::add);
     return Wait.next(events);
   }
 
   private static List<SignedRecord> missing(
-      ParleyClient client, String kind, List<? extends SignedRecord> kept) {
+      ParleyClientImpl client, String kind, List<? extends SignedRecord> kept) {
     JsonArray ids = new JsonArray(kept.stream().map(record -> record.key().toHex()).toList());
     JsonArray lacking =
         await(
@@ -151,7 +151,8 @@ class HandBackTest {
         .toList();
   }
 
-  private static List<String> handBack(ParleyClient client, List<? extends SignedRecord> records) {
+  private static List<String> handBack(
+      ParleyClientImpl client, List<? extends SignedRecord> records) {
     return await(
         client.requests().query("/records", HandedBack.request(records), HandedBack::results));
   }

@@ -8,7 +8,7 @@ import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
 import dev.parley.client.ApiException;
 import dev.parley.client.Author;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -68,7 +68,7 @@ class NetworkStorageTest {
   void a_member_above_the_quota_sends_only_short_texts_and_the_admin_sees_why() {
     configure(Term.QUOTA, 100_000);
     SigningKey key = network.addPerson(Role.MEMBER);
-    ParleyClient member = network.client(network.first(), key);
+    ParleyClientImpl member = network.client(network.first(), key);
     send(member, "a".repeat(60_000));
 
     assertThatThrownBy(() -> send(member, "b".repeat(60_000)))
@@ -130,7 +130,7 @@ class NetworkStorageTest {
     Parley second = network.start("second");
 
     await().until(() -> await(reader(second).record(Domain.MESSAGES, old.key())) != null);
-    ParleyClient client = network.client(second, network.root());
+    ParleyClientImpl client = network.client(second, network.root());
     await().until(() -> await(client.status()).getLong("message_days") == 0);
   }
 
@@ -159,7 +159,7 @@ class NetworkStorageTest {
     network.byRoot(OpType.CONFIGURE, network.root().address(), Role.MEMBER, terms);
   }
 
-  private void send(ParleyClient from, String text) {
+  private void send(ParleyClientImpl from, String text) {
     Recipient to = new Recipient.Peer(network.root().address());
     await(from.send(to, Draft.text(text), WriteConcern.COMMITTED));
   }

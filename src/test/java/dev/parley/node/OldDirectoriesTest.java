@@ -13,7 +13,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -102,7 +102,7 @@ class OldDirectoriesTest {
   }
 
   private void assertChats() {
-    ParleyClient ben = client(BEN);
+    ParleyClientImpl ben = client(BEN);
     List<Conversation> inbox = await(ben.conversations(10, null)).conversations();
     assertThat(inbox)
         .extracting(Conversation::kind, Conversation::title, Conversation::unread)
@@ -120,7 +120,7 @@ class OldDirectoriesTest {
   }
 
   private void assertDirectives() {
-    ParleyClient dan = client(SampleDirectory.DAN);
+    ParleyClientImpl dan = client(SampleDirectory.DAN);
     Recipient self = new Recipient.Peer(SampleDirectory.DAN.address());
     assertThat(texts(dan, self)).containsExactly("until", "erases");
     MessageFilter toDan = MessageFilter.latest(10).addressedTo(SampleDirectory.DAN.address());
@@ -138,12 +138,12 @@ class OldDirectoriesTest {
     return found;
   }
 
-  private ParleyClient client(SigningKey key) {
-    return ParleyClient.create(
+  private ParleyClientImpl client(SigningKey key) {
+    return ParleyClientImpl.create(
         vertx, ClientOptions.of(TestNetwork.url(node), key).withClock(clock));
   }
 
-  private static List<String> texts(ParleyClient client, Recipient with) {
+  private static List<String> texts(ParleyClientImpl client, Recipient with) {
     return await(client.messages(with, MessageFilter.latest(10))).messages().stream()
         .map(SignedMessage::text)
         .toList();

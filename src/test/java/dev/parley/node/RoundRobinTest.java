@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -61,7 +61,7 @@ class RoundRobinTest {
   private static Parley second;
   private static Parley third;
 
-  private final List<ParleyClient> clients = new ArrayList<>();
+  private final List<ParleyClientImpl> clients = new ArrayList<>();
   private RoundRobinProxy proxy;
 
   @BeforeAll
@@ -79,7 +79,7 @@ class RoundRobinTest {
     second = network.addNode("second");
     third = network.addNode("third");
     for (Parley node : List.of(first, second, third)) {
-      ParleyClient admin = network.client(node, network.root());
+      ParleyClientImpl admin = network.client(node, network.root());
       await().ignoreExceptions().until(() -> await(admin.signedStatus()).getInteger("peers") == 2);
     }
   }
@@ -105,7 +105,7 @@ class RoundRobinTest {
   void each_request_builds_on_the_write_before_it() {
     JoinLink link = network.link(Terms.NONE);
     network.converged();
-    ParleyClient alice = client(proxy.url(), SigningKey.random());
+    ParleyClientImpl alice = client(proxy.url(), SigningKey.random());
 
     await(LinkClient.of(alice).join(link));
     for (int i = 0; i < 6; i++) {
@@ -127,7 +127,7 @@ class RoundRobinTest {
   void a_failure_of_the_balancer_is_repeated_and_stores_a_message_once() {
     SigningKey key = person();
     Recipient self = new Recipient.Peer(key.address());
-    ParleyClient alice = client(proxy.url(), key);
+    ParleyClientImpl alice = client(proxy.url(), key);
 
     for (int status : new int[] {502, 503, 504}) {
       proxy.failNext(status);
@@ -141,8 +141,8 @@ class RoundRobinTest {
 
   @Test
   void the_ops_of_a_group_are_paged_to_their_end_and_then_not_sent_again() {
-    ParleyClient alice = client(proxy.url(), person());
-    GroupClient groups = alice.groups();
+    ParleyClientImpl alice = client(proxy.url(), person());
+    GroupClientImpl groups = alice.groups();
     Hash chat = await(groups.create(ChatKind.GROUP, "0")).chat();
     await(groups.setTitle(chat, "1"));
     await(groups.setTitle(chat, "2"));
@@ -160,14 +160,14 @@ class RoundRobinTest {
 
     assertThat(ids).hasSize(3);
     assertThat(listed).as("once by each node").isEqualTo(9);
-    GroupClient.History known = await(groups.history(chat, GroupClient.History.NONE));
+    GroupClientImpl.History known = await(groups.history(chat, GroupClientImpl.History.NONE));
     assertThat(await(groups.history(chat, known)).ops()).hasSize(3);
   }
 
   @Test
   void a_stream_continues_at_a_sibling_without_a_gap_or_a_resync() {
     SigningKey key = person();
-    ParleyClient bob = client(url(first), person());
+    ParleyClientImpl bob = client(url(first), person());
     Recipient alice = new Recipient.Peer(key.address());
     send(bob, alice, "old");
     LATER_MS.addAndGet(LIVE_EDGE_MS);
@@ -197,7 +197,7 @@ class RoundRobinTest {
   void a_client_that_signs_for_a_removed_node_recovers() {
     SigningKey key = person();
     Parley fourth = network.addNode("fourth");
-    ParleyClient alice = client(proxy.url(), key);
+    ParleyClientImpl alice = client(proxy.url(), key);
     proxy.use(fourth);
     assertThat(await(alice.node()).peerId()).isEqualTo(fourth.peerId());
     proxy.use(first);
@@ -236,14 +236,14 @@ class RoundRobinTest {
   private SigningKey person() {
     SigningKey key = network.addPerson(Role.MEMBER);
     for (Parley node : List.of(second, third)) {
-      ParleyClient client = client(url(node), key);
+      ParleyClientImpl client = client(url(node), key);
       await().ignoreExceptions().until(() -> await(client.conversations(1, null)) != null);
     }
     return key;
   }
 
-  private ParleyClient client(URI url, SigningKey key) {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(url, key));
+  private ParleyClientImpl client(URI url, SigningKey key) {
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(url, key));
     clients.add(client);
     return client;
   }
@@ -251,7 +251,7 @@ class RoundRobinTest {
   /** The events of a new stream, up to and with {@link LiveEvent.Ready}. */
   private List<LiveEvent> missed(Parley node, SigningKey key, String after) {
     List<LiveEvent> events = new CopyOnWriteArrayList<>();
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(url(node), key));
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(url(node), key));
     ReadStream<LiveEvent> stream = client.events(after);
     stream.handler(events::add);
     await()
@@ -261,11 +261,11 @@ class RoundRobinTest {
     return events;
   }
 
-  private static void send(ParleyClient from, Recipient to, String text) {
+  private static void send(ParleyClientImpl from, Recipient to, String text) {
     await(from.send(to, Draft.text(text), WriteConcern.ACCEPTED));
   }
 
-  private static List<String> texts(ParleyClient reader, Recipient chat) {
+  private static List<String> texts(ParleyClientImpl reader, Recipient chat) {
     return await(reader.messages(chat, MessageFilter.latest(10))).messages().stream()
         .map(SignedMessage::text)
         .toList();

@@ -3,7 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 
 import dev.parley.client.Author;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
@@ -96,8 +96,8 @@ final class SampleDirectory {
     network.byRoot(OpType.ADD, BEN.address(), Role.MEMBER, Terms.NONE);
     network.byRoot(OpType.ADD, CEM.address(), Role.MEMBER, Terms.NONE);
     network.join(network.first(), network.link(Terms.NONE.with(Term.USES, 5)));
-    ParleyClient ada = network.client(network.first(), ADA);
-    ParleyClient ben = network.client(network.first(), BEN);
+    ParleyClientImpl ada = network.client(network.first(), ADA);
+    ParleyClientImpl ben = network.client(network.first(), BEN);
     await(ben.putIdentity(BENS_IDENTITY));
 
     Receipt first = send(ada, new Recipient.Peer(BEN.address()), "read");
@@ -127,7 +127,7 @@ final class SampleDirectory {
   /** Dan's chats are in nobody else's inbox. */
   private static void addDirectives(TestNetwork network) {
     network.byRoot(OpType.ADD, DAN.address(), Role.MEMBER, Terms.NONE);
-    ParleyClient dan = network.client(network.first(), DAN);
+    ParleyClientImpl dan = network.client(network.first(), DAN);
     Recipient self = new Recipient.Peer(DAN.address());
     Hash erased = send(dan, self, "erased").key();
     Map<String, Directive> directives = new LinkedHashMap<>();
@@ -161,7 +161,7 @@ final class SampleDirectory {
     network.ask(network.first().addresses().writer(), create);
   }
 
-  private static Receipt send(ParleyClient client, Recipient to, String text) {
+  private static Receipt send(ParleyClientImpl client, Recipient to, String text) {
     return await(client.send(to, Draft.text(text), WriteConcern.COMMITTED));
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.Copy;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.JoinLink;
@@ -71,7 +71,7 @@ public final class TestNetwork implements AutoCloseable {
   private final Path directory;
   private final UnaryOperator<ParleyOptions> settings;
   private final Map<String, Parley> nodes = new LinkedHashMap<>();
-  private final List<ParleyClient> clients = new ArrayList<>();
+  private final List<ParleyClientImpl> clients = new ArrayList<>();
   private SigningKey root;
   private Hash id;
 
@@ -255,8 +255,8 @@ public final class TestNetwork implements AutoCloseable {
   }
 
   /** A client of any key, in the network or not. It is closed with the network. */
-  public ParleyClient client(Parley node, SigningKey key) {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(url(node), key));
+  public ParleyClientImpl client(Parley node, SigningKey key) {
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(url(node), key));
     clients.add(client);
     return client;
   }

@@ -12,9 +12,10 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.ShutdownHook;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.Account;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
@@ -105,7 +106,7 @@ public final class BotCommand extends Command implements Callable<Void> {
 
   Stored stored() {
     Account account = keyFile.account();
-    Document root = Document.rootIn(account.storage());
+    Document root = Document.rootIn(ChatStorageImpl.of(account.storage()));
     Numbers numbers = new Numbers(root, account.key());
     Secrets secrets = new Secrets(root, numbers.of(account.key().address()));
     return new Stored(
@@ -170,7 +171,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     keyFile.create(
         SigningKey.random(),
         beside.equals(passphrasePath()) ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
-    OwnKeys.create(keyFile.account().storage().keys(), SharedRandom.INSTANCE);
+    OwnKeys.create(keyFile.storage().keys(), SharedRandom.INSTANCE);
   }
 
   /** Two gateways would both send what is in the queue. The lock ends with the channel. */
@@ -204,7 +205,7 @@ public final class BotCommand extends Command implements Callable<Void> {
   /** Returns only by an exception. */
   @SuppressWarnings("try")
   private void serve(BlockingClient client, Stored stored) throws InterruptedException {
-    ChatClient chat = client.chat();
+    ChatClientImpl chat = client.chat();
     InstantSource clock = InstantSource.system();
     Updates updates = new Updates(stored.root);
     Receiver receiver = new Receiver(chat, stored.root, stored.secrets, updates, clock);

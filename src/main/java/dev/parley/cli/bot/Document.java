@@ -1,7 +1,7 @@
 package dev.parley.cli.bot;
 
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -11,10 +11,10 @@ import java.nio.charset.StandardCharsets;
  *
  * @param store its place
  */
-record Document(ChatStorage storage, DeviceStore store) {
+record Document(ChatStorageImpl storage, DeviceStore store) {
 
   /** The document that all others of the gateway are children of. */
-  static Document rootIn(ChatStorage storage) {
+  static Document rootIn(ChatStorageImpl storage) {
     return new Document(storage, storage.document("bot"));
   }
 

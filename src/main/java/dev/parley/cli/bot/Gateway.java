@@ -1,6 +1,6 @@
 package dev.parley.cli.bot;
 
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.node.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -56,7 +56,7 @@ final class Gateway extends VerticleBase {
   }
 
   private final HostPort listen;
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final Secrets secrets;
   private final SendQueue queue;
   private final TelegramApi telegram;
@@ -67,7 +67,11 @@ final class Gateway extends VerticleBase {
   private volatile int port;
 
   Gateway(
-      HostPort listen, ChatClient client, Secrets secrets, SendQueue queue, TelegramApi telegram) {
+      HostPort listen,
+      ChatClientImpl client,
+      Secrets secrets,
+      SendQueue queue,
+      TelegramApi telegram) {
     this.listen = listen;
     this.client = client;
     this.secrets = secrets;

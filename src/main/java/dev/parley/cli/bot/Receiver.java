@@ -10,7 +10,7 @@ import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.chat.Answer;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupDetails;
@@ -39,7 +39,7 @@ final class Receiver {
   private static final int PAGE = 100;
   private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final Secrets secrets;
   private final Updates updates;
   private final Document saved;
@@ -52,7 +52,7 @@ final class Receiver {
   private boolean isInterrupted;
 
   Receiver(
-      ChatClient client, Document root, Secrets secrets, Updates updates, InstantSource clock) {
+      ChatClientImpl client, Document root, Secrets secrets, Updates updates, InstantSource clock) {
     this.client = client;
     this.secrets = secrets;
     this.updates = updates;

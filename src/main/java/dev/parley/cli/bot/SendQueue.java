@@ -5,8 +5,9 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.Outbox;
+import dev.parley.client.chat.OutboxImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
@@ -41,7 +42,7 @@ final class SendQueue implements Outbox.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(SendQueue.class);
 
   private final Numbers numbers;
-  private final Outbox outbox;
+  private final OutboxImpl outbox;
 
   /** The callers that are waiting, by the id of their entry. */
   private final Map<Hash, CompletableFuture<Void>> callers = new ConcurrentHashMap<>();
@@ -50,9 +51,9 @@ final class SendQueue implements Outbox.Listener {
   private final Set<Recipient> delayedChats = ConcurrentHashMap.newKeySet();
 
   /** Starts to send what an earlier program has left. */
-  SendQueue(ChatClient client, Document root, Numbers numbers) {
+  SendQueue(ChatClientImpl client, Document root, Numbers numbers) {
     this.numbers = numbers;
-    this.outbox = new Outbox(client, this, root.child("outbox").store());
+    this.outbox = new OutboxImpl(client, this, root.child("outbox").store(), this::resolve);
     root.atomically(() -> migrate(root.child("queue")));
     await(outbox.start());
   }
@@ -67,7 +68,8 @@ final class SendQueue implements Outbox.Listener {
       try {
         List<FileUpload> files = filesOf(job, file.store().read().view());
         Outbox.Entry entry =
-            new Outbox.Entry(idOf(Integer.parseInt(number)), job.chat(), contentOf(job, files));
+            new OutboxImpl.EntryImpl(
+                idOf(Integer.parseInt(number)), job.chat(), contentOf(job, files));
         outbox.importEntry(entry, files, journal.json());
       } catch (Malformed e) {
         logDropped(Integer.parseInt(number), job.chat(), e);
@@ -139,8 +141,7 @@ final class SendQueue implements Outbox.Listener {
     };
   }
 
-  @Override
-  public Content resolve(Content queued) {
+  private Content resolve(Content queued) {
     if (queued instanceof Content.Text text) {
       return text.withReplyTo(
           Optional.ofNullable(text.replyTo()).flatMap(this::messageId).orElse(null));

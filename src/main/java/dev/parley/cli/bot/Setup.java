@@ -8,7 +8,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.chat.Account;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.crypto.JoinLink;
@@ -27,12 +27,12 @@ final class Setup {
   private static final String DEFAULT_NAME = "Bot";
   private static final long APPROVAL_POLL_MS = 2_000;
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final Document done;
   private final Secrets secrets;
   private final PrintWriter err;
 
-  Setup(ChatClient client, Document root, Secrets secrets, PrintWriter err) {
+  Setup(ChatClientImpl client, Document root, Secrets secrets, PrintWriter err) {
     this.secrets = secrets;
     this.client = client;
     this.done = root.child("setup");

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.Emoji;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Poll;
 import dev.parley.client.files.FileDownload;
@@ -33,7 +33,7 @@ final class TelegramApi {
   private static final int MAX_ANSWER_CHARS = 500_000;
   private static final Pattern FILE_ID = Pattern.compile("(\\d{1,10})-(\\d{1,2})");
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final Numbers numbers;
   private final Secrets secrets;
   private final SendQueue queue;
@@ -41,7 +41,7 @@ final class TelegramApi {
   private final TelegramJson json;
 
   TelegramApi(
-      ChatClient client,
+      ChatClientImpl client,
       Numbers numbers,
       Secrets secrets,
       SendQueue queue,

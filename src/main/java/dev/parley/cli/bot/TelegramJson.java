@@ -3,7 +3,7 @@ package dev.parley.cli.bot;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.Names;
@@ -37,12 +37,12 @@ final class TelegramJson {
   private static final Pattern COMMAND =
       Pattern.compile("(?<!\\S)/\\w{1,64}+(?:@\\w{1,64}+)?+(?![\\w/])");
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final Numbers numbers;
   private final Secrets secrets;
   private final InstantSource clock;
 
-  TelegramJson(ChatClient client, Numbers numbers, Secrets secrets, InstantSource clock) {
+  TelegramJson(ChatClientImpl client, Numbers numbers, Secrets secrets, InstantSource clock) {
     this.client = client;
     this.numbers = numbers;
     this.secrets = secrets;

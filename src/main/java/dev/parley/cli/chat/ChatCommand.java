@@ -12,7 +12,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Sent;
 import dev.parley.client.chat.Answer;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
@@ -138,7 +138,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   /** Changes what the user's devices agree on. Without a node, a later command sends it. */
-  void share(Function<ChatClient, Future<?>> change) {
+  void share(Function<ChatClientImpl, Future<?>> change) {
     try (BlockingClient link = open()) {
       link.await(change.apply(link.chat()));
       warnIfUnsent(link);

@@ -5,6 +5,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.protocol.Address;
@@ -20,11 +21,11 @@ import java.util.Set;
  */
 final class CheckedSearch {
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final Set<Recipient> checked = new HashSet<>();
   private Throwable outage;
 
-  CheckedSearch(ChatClient client) {
+  CheckedSearch(ChatClientImpl client) {
     this.client = client;
   }
 

@@ -8,8 +8,8 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
-import dev.parley.client.GroupClient;
-import dev.parley.client.GroupClient.Undo;
+import dev.parley.client.GroupClientImpl;
+import dev.parley.client.GroupClientImpl.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.client.chat.KeyChangeClient;
@@ -377,7 +377,7 @@ final class GroupCommand extends Command {
 
   /** Makes a change that may end the links of an admin. */
   private void change(
-      BlockingClient link, boolean yes, Function<GroupClient, Future<Receipt>> change) {
+      BlockingClient link, boolean yes, Function<GroupClientImpl, Future<Receipt>> change) {
     LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes);
     Receipt receipt = actions.confirmingJoins(client -> change.apply(client.groups()));
     chat.print(receipt);

@@ -8,7 +8,7 @@ import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
@@ -42,7 +42,7 @@ final class InboxCommand extends Command implements Runnable {
     try (BlockingClient link = chat.open()) {
       link.sync();
       chat.joinDue(link);
-      ChatClient client = link.chat();
+      ChatClientImpl client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
       Answer<ConversationPage> answer =
           link.await(client.conversations(first, paging.limit(), paging.after()));

@@ -88,7 +88,7 @@ final class LineChat implements Outbox.Listener {
     this.console = console;
     this.format = format;
     this.sendsReceipts = sendsReceipts;
-    this.outbox = new Outbox(client, this);
+    this.outbox = Outbox.create(client, this);
   }
 
   /** Runs until the user quits, and returns the exit code. */

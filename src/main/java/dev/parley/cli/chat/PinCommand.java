@@ -4,7 +4,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.protocol.Hash;
 
 /** {@code parley chat pin} and {@code unpin}: changes the pinned messages of a group. */
@@ -36,7 +36,7 @@ final class PinCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
-      ChatClient client = link.chat();
+      ChatClientImpl client = link.chat();
       Hash groupId = link.resolve().group(group.get());
       Hash message = new MessageLookup(link.chat(), new Recipient.Group(groupId)).wholeId(id.get());
       chat.print(link.await(isPin ? client.pin(groupId, message) : client.unpin(groupId, message)));

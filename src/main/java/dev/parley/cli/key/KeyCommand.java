@@ -49,7 +49,7 @@ public final class KeyCommand extends Command {
       Mnemonic mnemonic = Mnemonic.random(12, new SecureRandom());
       SigningKey key = mnemonic.key(0);
       keyFile.create(key, cost(light.get()));
-      OwnKeys.create(keyFile.account().storage().keys(), mnemonic);
+      OwnKeys.create(keyFile.storage().keys(), mnemonic);
       try {
         out().println(key.address());
         out().println(mnemonic.words());
@@ -107,7 +107,7 @@ public final class KeyCommand extends Command {
       keyFile.create(key, cost(light.get()));
       // A wallet's further accounts must not share a secret, and its 24 words fit no other client.
       if (words != null && index.get() == 0 && words.words().split(" ").length == 12) {
-        OwnKeys.recover(keyFile.account().storage().keys(), words);
+        OwnKeys.recover(keyFile.storage().keys(), words);
       }
       out().println(key.address());
       out().flush();
@@ -154,7 +154,7 @@ public final class KeyCommand extends Command {
 
   private String copy() {
     // Opening the storage writes the secret into the file, if an earlier attempt has failed.
-    keyFile.account().storage();
+    keyFile.storage();
     return new String(keyFile.content(), StandardCharsets.UTF_8).strip();
   }
 

@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.NativeLibraries;
 import dev.parley.cli.shell.Terminal;
 import dev.parley.client.chat.Account;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
 import dev.parley.node.FailureText;
@@ -109,6 +109,11 @@ public final class UserKeyFile {
     return account;
   }
 
+  /** Returns the storage of the account, with its internal parts. */
+  public ChatStorageImpl storage() {
+    return ChatStorageImpl.of(account().storage());
+  }
+
   /** Opens the file with its passphrase, bypassing the cache. */
   Account openWithPassphrase() {
     return open(this::decrypt);
@@ -153,9 +158,9 @@ public final class UserKeyFile {
 
   /** Creates the key file with a new passphrase. Never replaces an existing file. */
   public void create(SigningKey key, Wallet.Cost cost) {
-    if (ChatStorage.filesBeside(path()).stream().anyMatch(Files::exists)) {
+    if (ChatStorageImpl.filesBeside(path()).stream().anyMatch(Files::exists)) {
       // Fails early if they belong to another key.
-      ChatStorage left = ChatStorage.beside(path(), key, keys -> keys);
+      ChatStorageImpl left = ChatStorageImpl.beside(path(), key, keys -> keys);
       left.keys().read();
       left.release();
     }
@@ -178,9 +183,9 @@ public final class UserKeyFile {
   /** Deletes the file that {@link #create} has just created. */
   void delete() {
     try {
-      account().storage().release();
+      storage().release();
       Files.deleteIfExists(path());
-      for (Path one : ChatStorage.filesBeside(path())) {
+      for (Path one : ChatStorageImpl.filesBeside(path())) {
         Files.deleteIfExists(one);
       }
     } catch (IOException e) {

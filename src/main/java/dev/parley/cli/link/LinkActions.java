@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ManyJoinsException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param json whether to print JSON
  * @param yes whether the user has agreed in advance to all questions
  */
-public record LinkActions(Command command, ParleyClient client, boolean json, boolean yes) {
+public record LinkActions(Command command, ParleyClientImpl client, boolean json, boolean yes) {
 
   /** Prints the link alone, so that a script can take it; the rest goes to standard error. */
   public void print(NewLink made) {
@@ -100,7 +100,7 @@ public record LinkActions(Command command, ParleyClient client, boolean json, bo
   }
 
   /** Makes a change. If it would keep very many joins, the user is asked first. */
-  public <T> T confirmingJoins(Function<ParleyClient, Future<T>> change) {
+  public <T> T confirmingJoins(Function<ParleyClientImpl, Future<T>> change) {
     try {
       return Await.await(change.apply(client));
     } catch (ManyJoinsException many) {

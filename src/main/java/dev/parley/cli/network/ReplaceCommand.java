@@ -6,7 +6,7 @@ import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewLink;
@@ -84,8 +84,9 @@ final class ReplaceCommand extends Command implements Runnable {
   }
 
   private void undo(Session session, Address admin) {
-    GroupClient groups = session.link().client().groups();
-    GroupClient.Undo plan = session.link().await(groups.prepareUndo(session.network().id(), admin));
+    GroupClientImpl groups = session.link().client().groups();
+    GroupClientImpl.Undo plan =
+        session.link().await(groups.prepareUndo(session.network().id(), admin));
     Set<Address> users = new TreeSet<>(plan.before().users().keySet());
     users.addAll(plan.after().users().keySet());
     for (Address user : users) {

@@ -5,7 +5,7 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.NodeInfo;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -50,8 +50,8 @@ final class NodeComparison {
   /** Runs the comparison; true if both have the same records. */
   boolean run(ComparisonFormat format) {
     try (BlockingClient link = BlockingClient.anonymous(node)) {
-      ParleyClient second =
-          ParleyClient.create(link.vertx(), ClientOptions.of(against, SigningKey.random()));
+      ParleyClientImpl second =
+          ParleyClientImpl.create(link.vertx(), ClientOptions.of(against, SigningKey.random()));
       NodeInfo one = link.await(link.client().node());
       NodeInfo other = link.await(second.node().onComplete(done -> second.close()));
       if (one.peerId().equals(other.peerId())) {

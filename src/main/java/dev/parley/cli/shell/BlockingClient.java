@@ -2,9 +2,9 @@ package dev.parley.cli.shell;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.NodeList;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.NameResolver;
 import dev.parley.client.chat.Names;
 import dev.parley.client.devices.SharedSettings;
@@ -29,18 +29,18 @@ public final class BlockingClient implements AutoCloseable {
   /** Null if the client runs without an event loop. */
   private final Vertx vertx;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final EncryptedClient encrypted;
 
   /** Null for a command that does not chat. */
-  private final ChatClient chat;
+  private final ChatClientImpl chat;
 
   /** Null if nothing is reported. */
   private PrintWriter err;
 
-  private BlockingClient(Vertx vertx, ParleyClient client, ChatStorage storage) {
+  private BlockingClient(Vertx vertx, ParleyClientImpl client, ChatStorage storage) {
     this.vertx = vertx;
-    this.chat = storage == null ? null : ChatClient.of(client, storage);
+    this.chat = storage == null ? null : ChatClientImpl.of(client, storage);
     this.encrypted =
         chat == null ? EncryptedClient.of(client, DeviceStore.inMemory()) : chat.encrypted();
     this.client = encrypted.plain();
@@ -53,12 +53,12 @@ public final class BlockingClient implements AutoCloseable {
 
   public static BlockingClient open(ClientOptions options, ChatStorage storage) {
     Vertx vertx = Await.vertx();
-    return new BlockingClient(vertx, ParleyClient.create(vertx, options), storage);
+    return new BlockingClient(vertx, ParleyClientImpl.create(vertx, options), storage);
   }
 
   /** A client without an event loop, for a command that sends a few requests and exits. */
   public static BlockingClient blocking(ClientOptions options, ChatStorage storage) {
-    return new BlockingClient(null, ParleyClient.blocking(options), storage);
+    return new BlockingClient(null, ParleyClientImpl.blocking(options), storage);
   }
 
   /** The same for a command that does not chat, and so stores nothing and stays at its node. */
@@ -79,7 +79,7 @@ public final class BlockingClient implements AutoCloseable {
     return vertx;
   }
 
-  public ParleyClient client() {
+  public ParleyClientImpl client() {
     return client;
   }
 
@@ -89,7 +89,7 @@ public final class BlockingClient implements AutoCloseable {
   }
 
   /** The same client for chatting. */
-  public ChatClient chat() {
+  public ChatClientImpl chat() {
     return chat;
   }
 

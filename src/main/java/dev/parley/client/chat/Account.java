@@ -6,6 +6,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.SecretCopy;
 import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
@@ -74,7 +75,7 @@ public final class Account {
     SigningKey key = SigningKey.random(random);
     Wallet.create(keyFile, key, passphrase, Wallet.Cost.STANDARD);
     Account account = unlock(keyFile, wallet -> key);
-    OwnKeys.create(account.storage().keys(), random);
+    OwnKeys.create(ChatStorageImpl.of(account.storage()).keys(), random);
     return account;
   }
 
@@ -155,7 +156,8 @@ public final class Account {
     if (storage == null) {
       JsonObject copy = opened.getValue(SECRET) instanceof JsonObject json ? json : null;
       storage =
-          ChatStorage.beside(file, key, keys -> SecretCopy.keep(keys, key, copy, this::saveSecret));
+          ChatStorageImpl.beside(
+              file, key, keys -> SecretCopy.keep(keys, key, copy, this::saveSecret));
     }
     return storage;
   }

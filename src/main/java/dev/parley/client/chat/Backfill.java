@@ -5,7 +5,7 @@ import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
 
 import dev.parley.client.ClosedException;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 final class Backfill {
 
   private final ChatReader reader;
-  private final ParleyClient plain;
+  private final ParleyClientImpl plain;
   private final DeviceSync sync;
   private final int pageSize;
   private final BooleanSupplier isWanted;

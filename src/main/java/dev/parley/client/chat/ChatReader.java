@@ -15,7 +15,7 @@ import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
@@ -46,14 +46,14 @@ final class ChatReader {
   private static final int MAX_STEPS = 44;
 
   final EncryptedClient client;
-  final ChatStorage storage;
+  final ChatStorageImpl storage;
   final DeviceSync sync;
   final ContinuedDialogs dialogs;
 
   private final Address self;
   private Blocking lastRead;
 
-  ChatReader(EncryptedClient client, ChatStorage storage) {
+  ChatReader(EncryptedClient client, ChatStorageImpl storage) {
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();

@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 /** Connects a stream of events to its {@link ChatFeed}, which runs as a procedure. */
 final class ChatStream<T> implements EventMapper<T> {
 
-  private final ChatClient chat;
+  private final ChatClientImpl chat;
   private final ChatFeed feed;
   private final Procedures procedures;
   private final BiFunction<LiveEvent, List<ChatEvent>, List<T>> select;
@@ -22,7 +22,9 @@ final class ChatStream<T> implements EventMapper<T> {
    * @param select makes what the program gets, from an event and what the feed has made of it
    */
   ChatStream(
-      ChatClient chat, boolean isResumed, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
+      ChatClientImpl chat,
+      boolean isResumed,
+      BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
     this.chat = chat;
     this.feed = new ChatFeed(chat.reader(), chat.devices(), isResumed, this::wake);
     this.procedures = chat.encrypted().plain().procedures();

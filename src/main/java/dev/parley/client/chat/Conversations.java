@@ -7,7 +7,7 @@ import dev.parley.client.Results.ConversationImpl;
 import dev.parley.client.Results.ConversationPageImpl;
 import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredChat;
@@ -39,7 +39,7 @@ final class Conversations {
   private static final int LATEST_REQUESTS = 500;
 
   private final ChatReader reader;
-  private final ChatStorage storage;
+  private final ChatStorageImpl storage;
   private final Address self;
 
   /** A chat with its place in the list. */

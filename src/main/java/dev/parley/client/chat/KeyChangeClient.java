@@ -7,8 +7,8 @@ import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.GroupClient;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.GroupClientImpl;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
@@ -34,11 +34,11 @@ import java.util.stream.Stream;
  * signed ops, so a node cannot forge one. Thread-safe.
  */
 public final class KeyChangeClient {
-  private final ChatClient chat;
-  private final ParleyClient client;
+  private final ChatClientImpl chat;
+  private final ParleyClientImpl client;
   private final Procedures procedures;
 
-  KeyChangeClient(ChatClient chat) {
+  KeyChangeClient(ChatClientImpl chat) {
     this.chat = chat;
     this.client = chat.encrypted().plain();
     this.procedures = client.procedures();
@@ -170,7 +170,7 @@ public final class KeyChangeClient {
     Role role = changes.roleToTake(change.old(), old);
     // A new key that has been in the group was removed or has left: that is not undone here.
     if (role != null && state.membership(change.key()).grants().isEmpty()) {
-      if (!GroupClient.isFull(state)) {
+      if (!GroupClientImpl.isFull(state)) {
         steps.add(0, Change.add(change.key(), role));
       } else if (!steps.isEmpty()) {
         steps.add(Change.add(change.key(), role));

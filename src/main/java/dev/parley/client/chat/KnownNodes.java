@@ -1,7 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.NodeList;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Bytes;
@@ -34,7 +34,7 @@ final class KnownNodes {
   private static final String WRITTEN = "written";
   private static final JacksonCodec JSON = new JacksonCodec();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final DeviceStore store;
   private final NodeList nodes;
   private final String home;
@@ -46,7 +46,7 @@ final class KnownNodes {
   /** The tokens that the store has already. */
   private volatile String savedTokens = "";
 
-  private KnownNodes(ParleyClient client, DeviceStore store) {
+  private KnownNodes(ParleyClientImpl client, DeviceStore store) {
     this.client = client;
     this.store = store;
     this.nodes = client.requests().nodes();
@@ -57,7 +57,7 @@ final class KnownNodes {
    * Gives the client the stored nodes. They are refreshed hourly while the client is in use, and
    * when its event stream tells of a change.
    */
-  static KnownNodes keep(ParleyClient client, DeviceStore store) {
+  static KnownNodes keep(ParleyClientImpl client, DeviceStore store) {
     KnownNodes known = new KnownNodes(client, store);
     Future<?> loaded = client.compute(known::load).onFailure(KnownNodes::log).otherwiseEmpty();
     known.nodes.keepUpToDate(

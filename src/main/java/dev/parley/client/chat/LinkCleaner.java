@@ -6,7 +6,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvents.GroupChangeImpl;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
@@ -33,14 +33,14 @@ final class LinkCleaner {
   /** The number of latest accepted chats whose links are checked. */
   private static final int CHATS = 500;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final AtomicLong dueMs;
 
   /** Whether the user is an admin of a group. The node is asked once; events keep it up to date. */
   private final Map<Hash, Boolean> isAdmin =
       Collections.synchronizedMap(new BoundedMap<>(2 * CHATS));
 
-  LinkCleaner(ParleyClient client) {
+  LinkCleaner(ParleyClientImpl client) {
     this.client = client;
     this.dueMs = new AtomicLong(client.nowMs() + FIRST_MS);
   }

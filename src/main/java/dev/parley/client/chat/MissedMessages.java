@@ -3,7 +3,7 @@ package dev.parley.client.chat;
 import dev.parley.base.Backoff;
 import dev.parley.client.ApiException;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Retries;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
@@ -26,7 +26,7 @@ final class MissedMessages {
   private static final Backoff PAUSES = new Backoff(2_000, 600_000);
 
   private final ChatReader reader;
-  private final ParleyClient plain;
+  private final ParleyClientImpl plain;
   private final History history;
   private final Runnable wake;
   private final boolean isResumed;

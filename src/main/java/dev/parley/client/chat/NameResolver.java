@@ -40,9 +40,9 @@ public final class NameResolver {
 
   private record Candidate(Recipient recipient, String name) {}
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
 
-  public NameResolver(ChatClient client) {
+  public NameResolver(ChatClientImpl client) {
     this.client = client;
   }
 

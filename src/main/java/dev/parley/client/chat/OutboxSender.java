@@ -20,13 +20,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** Makes the attempts of an {@link Outbox}, and classifies their failures. The methods block. */
 final class OutboxSender {
 
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private final OutboxStore store;
   private final Outbox.Listener listener;
+  private final UnaryOperator<Content> resolver;
 
   /** The files of the running attempts, by the id of their entry. */
   private final Map<Hash, List<FileUpload>> uploads = new ConcurrentHashMap<>();
@@ -55,10 +57,15 @@ final class OutboxSender {
     }
   }
 
-  OutboxSender(ChatClient client, OutboxStore store, Outbox.Listener listener) {
+  OutboxSender(
+      ChatClientImpl client,
+      OutboxStore store,
+      Outbox.Listener listener,
+      UnaryOperator<Content> resolver) {
     this.client = client;
     this.store = store;
     this.listener = listener;
+    this.resolver = resolver;
   }
 
   /**
@@ -115,7 +122,7 @@ final class OutboxSender {
     Outbox.Entry entry = item.entry();
     Journal journal = new Journal(item);
     boolean isSigned = item.attempt() != null;
-    Content content = isSigned ? entry.content() : listener.resolve(entry.content());
+    Content content = isSigned ? entry.content() : resolver.apply(entry.content());
     if (!(content instanceof Content.Text text)) {
       client.writer().change(entry.chat(), content, journal);
       return null;

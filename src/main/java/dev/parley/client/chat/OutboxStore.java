@@ -13,7 +13,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonArray;
@@ -63,7 +63,7 @@ final class OutboxStore {
     Entry entry() {
       Draft draft =
           Draft.of(json.getString("text"), json.getInteger("msg_type"), RecordJson.control(json));
-      return new Entry(id(), chat, Content.of(draft));
+      return new OutboxImpl.EntryImpl(id(), chat, Content.of(draft));
     }
 
     /** Returns null until the entry is signed. */
@@ -100,11 +100,11 @@ final class OutboxStore {
     }
   }
 
-  private final ChatStorage storage;
+  private final ChatStorageImpl storage;
   private final DeviceStore root;
   private final DeviceStore index;
 
-  OutboxStore(ChatStorage storage, DeviceStore root) {
+  OutboxStore(ChatStorageImpl storage, DeviceStore root) {
     this.storage = storage;
     this.root = root;
     this.index = root.child("queues");

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.client.Change;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.GroupInfo;
 import dev.parley.client.GroupInfo.Pin;
 import dev.parley.client.Receipt;
@@ -89,7 +89,7 @@ record Pins(ChatReader reader, Hash group) {
 
   /** It also drops the pins of deleted messages: nobody sees them, so nobody would unpin them. */
   private Receipt change(Hash dropped, List<Pin> added) {
-    GroupClient groups = reader.client.plain().groups();
+    GroupClientImpl groups = reader.client.plain().groups();
     List<MemberOp> ops = await(groups.ops(group));
     List<Pin> pins = new ArrayList<>(added);
     GroupInfo.of(GroupState.of(ops), ops).pins().stream()

@@ -17,7 +17,7 @@ import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
@@ -52,7 +52,7 @@ final class StoreView {
   final Blocking blocking;
   final long nowMs;
 
-  private final ChatStorage storage;
+  private final ChatStorageImpl storage;
   private final History history;
   private final Address self;
   private final Function<Hash, GroupState> groups;
@@ -63,7 +63,8 @@ final class StoreView {
   /**
    * @param groups returns the last known state of a group, or null
    */
-  StoreView(ChatStorage storage, Blocking blocking, Function<Hash, GroupState> groups, long nowMs) {
+  StoreView(
+      ChatStorageImpl storage, Blocking blocking, Function<Hash, GroupState> groups, long nowMs) {
     this.storage = storage;
     this.history = storage.history();
     this.self = blocking.self();

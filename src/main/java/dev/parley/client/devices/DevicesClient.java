@@ -6,7 +6,7 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvents.NewMessageImpl;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -35,7 +35,7 @@ public final class DevicesClient {
   /** The shortest time between two runs in the background. */
   private static final long PAUSE_MS = 5_000;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Procedures procedures;
   private final DeviceMap map;
   private final MapExchange exchange;

@@ -3,7 +3,7 @@ package dev.parley.client.devices;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.WriteConcern;
@@ -42,7 +42,7 @@ final class MapExchange {
   private static final long SIGN_AHEAD_MS = 10_000;
 
   private final EncryptedClient client;
-  private final ParleyClient plain;
+  private final ParleyClientImpl plain;
   private final DeviceMap map;
   private final Recipient dialog;
   private volatile boolean mayHaveMissed;

@@ -5,7 +5,7 @@ import static dev.parley.client.RefusedException.Reason.NOT_A_MEMBER;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ApiException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.UnconfirmedException;
@@ -33,7 +33,7 @@ final class Audiences {
   private static final int MAX_REFUSALS = 10;
   private static final long PAUSE_MS = 1_000;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final OwnKeys keys;
   private final Contacts contacts;
@@ -59,7 +59,7 @@ final class Audiences {
   private record Computed(VerifiedGroup group, Roster roster, Audience audience) {}
 
   Audiences(
-      ParleyClient client,
+      ParleyClientImpl client,
       Device device,
       OwnKeys keys,
       Contacts contacts,

@@ -5,6 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RefusedException;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
@@ -30,7 +31,7 @@ final class Contacts {
   /** How many public keys are kept in memory. */
   private static final int MAX_PUBLIC_KEYS = 2 * EncryptedClient.MAX_READERS;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final DeviceStore store;
 
@@ -38,7 +39,7 @@ final class Contacts {
   private final Map<Address, Bytes> publicKeys =
       Collections.synchronizedMap(new BoundedMap<>(MAX_PUBLIC_KEYS));
 
-  Contacts(ParleyClient client, Device device, DeviceStore store) {
+  Contacts(ParleyClientImpl client, Device device, DeviceStore store) {
     this.client = client;
     this.device = device;
     this.store = store;

@@ -11,6 +11,7 @@ import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -68,7 +69,7 @@ public final class EncryptedClient {
   private static final int MAX_PAGES = 40;
   private static final long NEW_SECRET_MS = Duration.ofDays(30).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Procedures procedures;
   private final Device device;
   private final OwnKeys keys;
@@ -81,7 +82,7 @@ public final class EncryptedClient {
   private final MessageSender sender;
 
   private EncryptedClient(
-      ParleyClient given,
+      ParleyClientImpl given,
       DeviceStore store,
       GroupCache groupCache,
       BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
@@ -100,12 +101,12 @@ public final class EncryptedClient {
   }
 
   /** Creates a client for one device. */
-  public static EncryptedClient of(ParleyClient client, DeviceStore store) {
+  public static EncryptedClient of(ParleyClientImpl client, DeviceStore store) {
     return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
 
   /** Creates a client that need not download the ops of its groups again at each start. */
-  public static EncryptedClient of(ParleyClient client, DeviceStore store, GroupCache groups) {
+  public static EncryptedClient of(ParleyClientImpl client, DeviceStore store, GroupCache groups) {
     return of(client, store, groups, EncryptedClient::isAccepted);
   }
 
@@ -114,7 +115,7 @@ public final class EncryptedClient {
    *     there. A procedure waits for its answer.
    */
   public static EncryptedClient of(
-      ParleyClient client,
+      ParleyClientImpl client,
       DeviceStore store,
       GroupCache groups,
       BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
@@ -143,7 +144,7 @@ public final class EncryptedClient {
    * The client for everything that is not encrypted. Change groups with this one: it keeps the
    * user's removals, and uses the ops that this device has seen.
    */
-  public ParleyClient plain() {
+  public ParleyClientImpl plain() {
     return client;
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Draft;
@@ -41,7 +41,7 @@ final class GrantReader {
   /** A grant can reach a node long after its stamp, so a search begins anew after this time. */
   private static final long AGAIN_MS = Duration.ofMinutes(1).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final Keyrings keyrings;
   private final NodeRetention retention;
@@ -65,7 +65,7 @@ final class GrantReader {
     }
   }
 
-  GrantReader(ParleyClient client, Device device, Keyrings keyrings, NodeRetention retention) {
+  GrantReader(ParleyClientImpl client, Device device, Keyrings keyrings, NodeRetention retention) {
     this.client = client;
     this.device = device;
     this.keyrings = keyrings;

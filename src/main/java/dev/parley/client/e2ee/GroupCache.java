@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.GroupClient.History;
+import dev.parley.client.GroupClientImpl.History;
 import dev.parley.client.RefusedException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborOutput;

@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.LiveEvent;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -28,7 +28,7 @@ final class KeyExchange {
   final KeyRequester requester;
   final KeyGiver giver;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final Audiences audiences;
   private final GrantReader grants;
@@ -44,7 +44,7 @@ final class KeyExchange {
    *     answers.
    */
   KeyExchange(
-      ParleyClient client,
+      ParleyClientImpl client,
       Device device,
       DeviceStore store,
       OwnKeys keys,

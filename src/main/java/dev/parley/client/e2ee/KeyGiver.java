@@ -5,7 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.WriteConcern;
@@ -30,7 +30,7 @@ final class KeyGiver {
   private static final int WAIT_MS_PER_READER = 100;
   private static final int MAX_CHATS = 256;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final Contacts contacts;
   private final Audiences audiences;
@@ -44,7 +44,7 @@ final class KeyGiver {
   private record Standing(Address asker, long hlc, KeyRequest request) {}
 
   KeyGiver(
-      ParleyClient client,
+      ParleyClientImpl client,
       Device device,
       Contacts contacts,
       Audiences audiences,

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -32,7 +32,7 @@ final class KeyMaker {
   private static final int GRANTS_AT_ONCE = 4;
   private static final int MAX_UNFINISHED = 64;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Contacts contacts;
   private final Keyrings keyrings;
 
@@ -51,7 +51,7 @@ final class KeyMaker {
     }
   }
 
-  KeyMaker(ParleyClient client, Contacts contacts, Keyrings keyrings) {
+  KeyMaker(ParleyClientImpl client, Contacts contacts, Keyrings keyrings) {
     this.client = client;
     this.contacts = contacts;
     this.keyrings = keyrings;

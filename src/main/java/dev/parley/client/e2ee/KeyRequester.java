@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
@@ -26,7 +26,7 @@ final class KeyRequester {
   private static final long RETRY_MS = 60_000;
   private static final int MAX_CHATS = 256;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final OwnKeys keys;
   private final Audiences audiences;
   private final Keyrings keyrings;
@@ -40,7 +40,7 @@ final class KeyRequester {
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
   KeyRequester(
-      ParleyClient client,
+      ParleyClientImpl client,
       OwnKeys keys,
       Audiences audiences,
       Keyrings keyrings,

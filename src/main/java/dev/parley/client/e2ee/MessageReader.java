@@ -6,7 +6,7 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Results.RejectedImpl;
 import dev.parley.client.content.Content;
@@ -28,13 +28,13 @@ final class MessageReader {
   private static final int NEWEST_PAGE = 50;
   private static final long WAITING_MS = Duration.ofDays(7).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final VerifiedGroups groups;
   private final Audiences audiences;
   private final KeyExchange exchange;
 
   MessageReader(
-      ParleyClient client, VerifiedGroups groups, Audiences audiences, KeyExchange exchange) {
+      ParleyClientImpl client, VerifiedGroups groups, Audiences audiences, KeyExchange exchange) {
     this.client = client;
     this.groups = groups;
     this.audiences = audiences;

@@ -7,7 +7,7 @@ import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
@@ -37,7 +37,7 @@ final class MessageSender {
   /** How often a client without events looks for key requests in a chat to which it writes. */
   private static final long LOOK_MS = Duration.ofMinutes(1).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final Contacts contacts;
   private final Audiences audiences;
@@ -51,7 +51,7 @@ final class MessageSender {
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
   MessageSender(
-      ParleyClient client,
+      ParleyClientImpl client,
       Device device,
       Contacts contacts,
       Audiences audiences,

@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.Hlc;
 import java.time.Duration;
 
@@ -11,14 +11,14 @@ final class NodeRetention {
 
   private static final long FRESH_MS = Duration.ofHours(6).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
 
   /** While the node has not said it, this is for ever, so that no key is deleted. */
   private volatile long keptMs = Long.MAX_VALUE;
 
   private volatile long askedMs;
 
-  NodeRetention(ParleyClient client) {
+  NodeRetention(ParleyClientImpl client) {
     this.client = client;
   }
 

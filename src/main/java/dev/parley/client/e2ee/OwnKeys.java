@@ -5,7 +5,7 @@ import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
@@ -32,11 +32,11 @@ public final class OwnKeys {
   private static final long FIRST_RETRY_MS = 1_000;
   private static final long LAST_RETRY_MS = 60_000;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Device device;
   private final AtomicBoolean isRetrying = new AtomicBoolean();
 
-  OwnKeys(ParleyClient client, Device device) {
+  OwnKeys(ParleyClientImpl client, Device device) {
     this.client = client;
     this.device = device;
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.GroupClient.History;
+import dev.parley.client.GroupClientImpl.History;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Results.MemberImpl;
 import dev.parley.client.UntrustedAnswerException;

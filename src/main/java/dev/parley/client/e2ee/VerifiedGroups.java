@@ -3,9 +3,9 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.client.GroupClient.History;
-import dev.parley.client.GroupClient.OpStore;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.GroupClientImpl.History;
+import dev.parley.client.GroupClientImpl.OpStore;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -24,7 +24,7 @@ final class VerifiedGroups {
   private static final int MAX = 256;
   private static final long FRESH_MS = Duration.ofMinutes(1).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final GroupCache disk;
   private final BiConsumer<Hash, Address> added;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
@@ -37,7 +37,7 @@ final class VerifiedGroups {
   /**
    * @param added see {@link OpStore#added}
    */
-  VerifiedGroups(ParleyClient client, GroupCache disk, BiConsumer<Hash, Address> added) {
+  VerifiedGroups(ParleyClientImpl client, GroupCache disk, BiConsumer<Hash, Address> added) {
     this.added = added;
     this.client = client.keeping(new CachedOps());
     this.disk = disk;
@@ -73,7 +73,7 @@ final class VerifiedGroups {
   }
 
   /** The client whose changes of groups use this cache. */
-  ParleyClient client() {
+  ParleyClientImpl client() {
     return client;
   }
 

@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Retries;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.network.KeyChanges;
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class VerifiedRoster {
   private static final long FRESH_MS = Duration.ofMinutes(1).toMillis();
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final VerifiedGroups groups;
   private final GroupCache disk;
 
@@ -48,7 +48,7 @@ final class VerifiedRoster {
 
   private volatile boolean isElsewhere;
 
-  VerifiedRoster(ParleyClient client, VerifiedGroups groups, GroupCache disk) {
+  VerifiedRoster(ParleyClientImpl client, VerifiedGroups groups, GroupCache disk) {
     this.client = client;
     this.groups = groups;
     this.disk = disk;

@@ -5,6 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
@@ -43,7 +44,7 @@ public final class FileClient {
   public static final int MAX_READ_BYTES = 32 * 1024 * 1024;
 
   private final EncryptedClient encrypted;
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Uploader uploader;
 
   private FileClient(EncryptedClient encrypted, DeviceStore uploads) {

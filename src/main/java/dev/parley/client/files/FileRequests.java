@@ -2,7 +2,7 @@ package dev.parley.client.files;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.SignedRequests;
 import dev.parley.client.UnconfirmedException;
@@ -17,7 +17,7 @@ import java.util.BitSet;
 import java.util.concurrent.Callable;
 
 /** The requests about one file. A node's answers are checked against the file id. */
-record FileRequests(ParleyClient client, Recipient chat, Address author, Hash id) {
+record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Hash id) {
 
   /** What a node lacks. */
   record State(boolean hasList, BitSet missing) {
@@ -34,7 +34,7 @@ record FileRequests(ParleyClient client, Recipient chat, Address author, Hash id
   }
 
   /** Runs work that blocks, and reports a failure of the disk as unchecked. */
-  static <T> Future<T> compute(ParleyClient client, Callable<T> work) {
+  static <T> Future<T> compute(ParleyClientImpl client, Callable<T> work) {
     return client.compute(unchecked(work));
   }
 

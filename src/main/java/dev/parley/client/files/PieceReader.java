@@ -3,7 +3,7 @@ package dev.parley.client.files;
 import static dev.parley.client.files.FileRequests.isRefusal;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Retries;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
@@ -36,7 +36,7 @@ final class PieceReader {
     }
   }
 
-  PieceReader(ParleyClient client, FileDownload download) {
+  PieceReader(ParleyClientImpl client, FileDownload download) {
     this.download = download;
     file = download.file();
     node = new FileRequests(client, download.chat, download.author, file.id());

@@ -5,7 +5,7 @@ import static dev.parley.client.RefusedException.Reason.CONFLICT;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
@@ -28,10 +28,10 @@ import java.util.stream.IntStream;
 /** Uploads the files of a message, and withdraws those whose message will never be sent. */
 final class Uploader {
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final UploadJournal journal;
 
-  Uploader(ParleyClient client, UploadJournal journal) {
+  Uploader(ParleyClientImpl client, UploadJournal journal) {
     this.client = client;
     this.journal = journal;
   }

@@ -7,7 +7,7 @@ import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
 import dev.parley.client.Author;
 import dev.parley.client.Change;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.SignedRequests;
@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 /** Looks at one link, and joins by it. */
 final class Joining {
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final SignedRequests newcomer;
   private final JoinLink link;
   private final SigningKey linkKey;
   private final SignedRequests asLink;
 
-  Joining(ParleyClient client, JoinLink link) {
+  Joining(ParleyClientImpl client, JoinLink link) {
     this.client = client;
     this.newcomer = client.requests();
     this.link = link;
@@ -163,7 +163,7 @@ final class Joining {
   }
 
   /** A read position accepts the group, so that it is no message request. */
-  static void accept(ParleyClient client, Hash group, long joined) {
+  static void accept(ParleyClientImpl client, Hash group, long joined) {
     // An earlier attempt may have lost its answer, and left the group a request.
     long since = joined != 0 ? joined : joinedEarlier(client, group);
     if (since != 0) {
@@ -174,7 +174,7 @@ final class Joining {
   }
 
   /** The stamp of the user's join; 0 if the node does not tell it. */
-  private static long joinedEarlier(ParleyClient client, Hash group) {
+  private static long joinedEarlier(ParleyClientImpl client, Hash group) {
     return await(
         client
             .groups()

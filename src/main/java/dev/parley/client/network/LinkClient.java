@@ -1,7 +1,7 @@
 package dev.parley.client.network;
 
 import dev.parley.client.ManyJoinsException;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class LinkClient {
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Procedures procedures;
   private final Lists lists;
   private final LinkMaker maker;
@@ -34,7 +34,8 @@ public final class LinkClient {
 
   private final BiConsumer<LinkPreview.Destination, JoinLink> onJoin;
 
-  private LinkClient(ParleyClient client, BiConsumer<LinkPreview.Destination, JoinLink> onJoin) {
+  private LinkClient(
+      ParleyClientImpl client, BiConsumer<LinkPreview.Destination, JoinLink> onJoin) {
     this.onJoin = onJoin;
     this.client = client;
     this.procedures = client.procedures();
@@ -44,7 +45,7 @@ public final class LinkClient {
   }
 
   /** Uses the client's key and nodes. A newcomer creates the client for {@link JoinLink#node}. */
-  public static LinkClient of(ParleyClient client) {
+  public static LinkClient of(ParleyClientImpl client) {
     return new LinkClient(client, (chat, link) -> {});
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 
 import dev.parley.client.Change;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RefusedException;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
@@ -36,10 +36,10 @@ final class LinkMaker {
   private static final Pattern LOCAL =
       Pattern.compile("(?i)localhost|127(\\.\\d+){3}|0\\.0\\.0\\.0|\\[[0:]+1?]");
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Lists lists;
 
-  LinkMaker(ParleyClient client, Lists lists) {
+  LinkMaker(ParleyClientImpl client, Lists lists) {
     this.client = client;
     this.lists = lists;
   }

@@ -6,7 +6,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.OpSender;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -27,10 +27,10 @@ final class LinkRevoker {
 
   private static final Set<String> NOT_IN_GROUP = Set.of("not_member", "not_found");
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Lists lists;
 
-  LinkRevoker(ParleyClient client, Lists lists) {
+  LinkRevoker(ParleyClientImpl client, Lists lists) {
     this.client = client;
     this.lists = lists;
   }

@@ -9,7 +9,7 @@ import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
 import dev.parley.client.Retries;
@@ -30,10 +30,10 @@ final class ListedGroupCalls {
 
   private static final int MAX_FOR_EVERYONE = 16;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Lists lists;
 
-  ListedGroupCalls(ParleyClient client, Lists lists) {
+  ListedGroupCalls(ParleyClientImpl client, Lists lists) {
     this.client = client;
     this.lists = lists;
   }

@@ -8,7 +8,7 @@ import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RecordJson;
 import dev.parley.client.SignedRequests;
 import dev.parley.client.UntrustedAnswerException;
@@ -47,9 +47,9 @@ final class Lists {
 
   private record Page<T>(List<T> items, String next) {}
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
 
-  Lists(ParleyClient client) {
+  Lists(ParleyClientImpl client) {
     this.client = client;
   }
 

@@ -9,7 +9,7 @@ import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.NodeList;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
@@ -43,12 +43,12 @@ import java.util.function.Function;
  */
 public final class NetworkClient {
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Procedures procedures;
   private final Lists lists;
   private final ListedGroupCalls listed;
 
-  private NetworkClient(ParleyClient client) {
+  private NetworkClient(ParleyClientImpl client) {
     this.client = client;
     this.procedures = client.procedures();
     this.lists = new Lists(client);
@@ -56,7 +56,7 @@ public final class NetworkClient {
   }
 
   /** Uses the client's key and nodes. */
-  public static NetworkClient of(ParleyClient client) {
+  public static NetworkClient of(ParleyClientImpl client) {
     return new NetworkClient(client);
   }
 

@@ -2,7 +2,7 @@ package dev.parley.client.network;
 
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -13,10 +13,10 @@ import java.util.Set;
 /** The user's groups and channels, as the node lists them. */
 public final class OwnGroups {
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Lists lists;
 
-  public OwnGroups(ParleyClient client) {
+  public OwnGroups(ParleyClientImpl client) {
     this.client = client;
     this.lists = new Lists(client);
   }

@@ -7,9 +7,9 @@ import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
-import dev.parley.client.GroupClient.History;
+import dev.parley.client.GroupClientImpl.History;
 import dev.parley.client.OpSender;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
 import dev.parley.client.UntrustedAnswerException;
@@ -45,7 +45,7 @@ final class Removal {
   /** More people than this are a flood. */
   private static final int FEW = 100;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
   private final Network network;
   private final Address target;
   private final Lists lists;
@@ -55,7 +55,7 @@ final class Removal {
   /** The ops of the roster that were read so far. A later step downloads only the new ones. */
   private History read = History.NONE;
 
-  Removal(ParleyClient client, Network network, Address target) {
+  Removal(ParleyClientImpl client, Network network, Address target) {
     this.client = client;
     this.network = network;
     this.target = target;

@@ -6,15 +6,15 @@ import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.NodeList;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.LinkPreview;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.Position;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SharedRandom;
@@ -53,12 +53,12 @@ public final class DeviceSync {
   private static final long CHECK_AFTER_WRITE_MS = Duration.ofMinutes(1).toMillis();
 
   final EncryptedClient client;
-  final ChatStorage storage;
+  final ChatStorageImpl storage;
   final ReplicaApi api;
   final Ingest ingest;
   final HandBack handBack;
 
-  private final ParleyClient plain;
+  private final ParleyClientImpl plain;
   private final Address self;
   private final LostJoins lostJoins;
 
@@ -72,7 +72,7 @@ public final class DeviceSync {
   private final AtomicBoolean isCheckPlanned = new AtomicBoolean();
   private volatile boolean hasRefused;
 
-  public DeviceSync(EncryptedClient client, ChatStorage storage) {
+  public DeviceSync(EncryptedClient client, ChatStorageImpl storage) {
     this.client = client;
     this.storage = storage;
     this.plain = client.plain();
@@ -272,7 +272,7 @@ public final class DeviceSync {
     boolean isWanted =
         change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;
     if (isWanted
-        && !new GroupClient.History(client.knownGroupOps(op.chat()), List.of(op.key()), "")
+        && !new GroupClientImpl.History(client.knownGroupOps(op.chat()), List.of(op.key()), "")
             .isComplete()) {
       // The device can hand an op back only with its past. What it cannot get holds up no event.
       await(

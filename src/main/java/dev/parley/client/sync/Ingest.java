@@ -10,7 +10,7 @@ import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.History;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.SignedCopies;
@@ -29,10 +29,10 @@ import java.util.function.Consumer;
 final class Ingest {
 
   private final EncryptedClient client;
-  private final ChatStorage storage;
+  private final ChatStorageImpl storage;
   private final Address self;
 
-  Ingest(EncryptedClient client, ChatStorage storage) {
+  Ingest(EncryptedClient client, ChatStorageImpl storage) {
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();

@@ -3,9 +3,9 @@ package dev.parley.client.sync;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.StoredChat;
 import dev.parley.protocol.GroupState;
@@ -33,8 +33,8 @@ public final class Listing {
   private static final int FIRST_PAGE = 8;
 
   private final DeviceSync sync;
-  private final ParleyClient plain;
-  private final ChatStorage storage;
+  private final ParleyClientImpl plain;
+  private final ChatStorageImpl storage;
   private final Map<Hash, ReplicaApi.Listed> newest = new HashMap<>();
   private final Map<Recipient, Conversation> listed = new LinkedHashMap<>();
   private int searchedChats;

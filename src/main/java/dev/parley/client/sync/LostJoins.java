@@ -3,14 +3,14 @@ package dev.parley.client.sync;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ApiException;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.NetworkClient;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -38,7 +38,7 @@ final class LostJoins {
   private final DeviceStore links;
   private final DeviceStore joinedNetwork;
 
-  LostJoins(EncryptedClient client, ReplicaApi api, ChatStorage storage) {
+  LostJoins(EncryptedClient client, ReplicaApi api, ChatStorageImpl storage) {
     this.client = client;
     this.api = api;
     this.links = storage.document("links");
@@ -105,7 +105,7 @@ final class LostJoins {
                 .filter(op -> op.type() == OpType.ADD && op.target().equals(self))
                 .map(MemberOp::key)
                 .filter(add -> !known.counting().contains(add))
-                .filter(add -> !new GroupClient.History(ops, List.of(add), "").isComplete()))
+                .filter(add -> !new GroupClientImpl.History(ops, List.of(add), "").isComplete()))
         .toList();
   }
 

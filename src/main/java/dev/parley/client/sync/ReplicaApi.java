@@ -7,7 +7,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.AnswerReader;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.MessagePage.Rejected;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.Results.RejectedImpl;
@@ -51,9 +51,9 @@ final class ReplicaApi {
   private static final int MAX_RECORDS = 100;
   private static final int MAX_REQUEST_BYTES = 400_000;
 
-  private final ParleyClient client;
+  private final ParleyClientImpl client;
 
-  ReplicaApi(ParleyClient client) {
+  ReplicaApi(ParleyClientImpl client) {
     this.client = client;
   }
 

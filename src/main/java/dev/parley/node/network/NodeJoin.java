@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.NodeInfo;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
@@ -61,8 +61,8 @@ final class NodeJoin {
     if (hasAsked && saved.stage() != Stage.JOINING) {
       return Future.succeededFuture(saved);
     }
-    ParleyClient client =
-        ParleyClient.create(
+    ParleyClientImpl client =
+        ParleyClientImpl.create(
             node.vertx(), ClientOptions.of(link.node(), key).withClock(node.clock()));
     return join(client, saved)
         .eventually(client::close)
@@ -73,7 +73,7 @@ final class NodeJoin {
    * The network is saved before the request. If the node is killed before the answer, the link may
    * be used up, and could not tell the network a second time.
    */
-  private Future<NetworkFile> join(ParleyClient client, NetworkFile before) {
+  private Future<NetworkFile> join(ParleyClientImpl client, NetworkFile before) {
     LinkClient links = LinkClient.of(client);
     return links
         .look(link)

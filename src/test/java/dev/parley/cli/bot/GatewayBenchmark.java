@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 
 import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.node.ParleyOptions;
@@ -34,7 +34,7 @@ final class GatewayBenchmark {
         .putIfAbsent("parley.jar.flags", "-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1");
     Path directory = Files.createTempDirectory("gateway");
     try (Club club = new Club(directory.resolve("nodes"), GatewayBenchmark::withoutRateLimits)) {
-      ChatClient ada = club.person("Ada", Role.ADMIN);
+      ChatClientImpl ada = club.person("Ada", Role.ADMIN);
       Hash group = await(ada.network().createListed(ChatKind.GROUP, "Alerts", true, false)).chat();
       String link = await(ada.links().forNetwork(LinkOptions.PERSON)).link().url();
       try (RunningBot bot =

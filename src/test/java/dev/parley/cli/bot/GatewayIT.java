@@ -9,7 +9,7 @@ import dev.parley.cli.Shell;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Markup;
@@ -47,7 +47,7 @@ class GatewayIT {
   private final List<RunningBot> started = new ArrayList<>();
   private final int port = FreePort.next();
   private Club club;
-  private ChatClient ada;
+  private ChatClientImpl ada;
   private Recipient.Group alerts;
 
   @BeforeEach
@@ -92,7 +92,7 @@ class GatewayIT {
     return new Shell().run(Stream.concat(start, Stream.of(words)).toArray(String[]::new));
   }
 
-  private List<ChatMessage> read(ChatClient reader) {
+  private List<ChatMessage> read(ChatClientImpl reader) {
     return await(reader.messages(alerts, MessageFilter.latest(100))).page().messages().stream()
         .sorted()
         .toList();
@@ -373,7 +373,7 @@ class GatewayIT {
         .isEqualTo("of a person");
 
     await(ada.close());
-    ChatClient mara = club.person("Mara", Role.MEMBER);
+    ChatClientImpl mara = club.person("Mara", Role.MEMBER);
     await(mara.network().joinListed(alerts.chat()));
     await()
         .untilAsserted(

@@ -8,13 +8,13 @@ import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LossyProxy;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.content.Poll;
 import dev.parley.client.network.Club;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
@@ -38,10 +38,10 @@ class SendQueueTest {
 
   @TempDir private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private final ChatStorage storage = Club.storage();
+  private final ChatStorageImpl storage = Club.storage();
   private final Document root = Document.rootIn(storage);
   private Club club;
-  private ChatClient ada;
+  private ChatClientImpl ada;
   private Recipient toAda;
   private SigningKey key;
 
@@ -62,9 +62,9 @@ class SendQueueTest {
 
   /** Runs a queue, and ends it with all that its client is doing. */
   private void run(URI node, Consumer<SendQueue> work) {
-    ParleyClient plain =
-        ParleyClient.create(vertx, ClientOptions.of(node, key).withClock(club.clock));
-    work.accept(new SendQueue(ChatClient.of(plain, storage), root, new Numbers(root, key)));
+    ParleyClientImpl plain =
+        ParleyClientImpl.create(vertx, ClientOptions.of(node, key).withClock(club.clock));
+    work.accept(new SendQueue(ChatClientImpl.of(plain, storage), root, new Numbers(root, key)));
     await(plain.close());
   }
 

@@ -14,7 +14,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.files.FileUpload;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import java.io.PrintWriter;
@@ -56,7 +56,7 @@ class MessageLookupTest {
   void the_rest_of_an_album_is_saved_if_a_file_is_gone(@TempDir Path home) {
     SigningKey alice = SigningKey.random();
     Recipient self = new Recipient.Peer(alice.address());
-    ChatStorage storage = ChatStorage.inMemory();
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     try (ApiNode node = ApiNode.start(home.resolve("data"));
         BlockingClient link =

@@ -8,7 +8,7 @@ import dev.parley.cli.Shell;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -50,7 +50,7 @@ class DeletedTextsTest {
       InstantSource.offset(InstantSource.system(), Duration.ofHours(-2));
 
   private TestNetwork network;
-  private ParleyClient ada;
+  private ParleyClientImpl ada;
   private Recipient ben;
   private Address bensAddress;
 
@@ -59,7 +59,7 @@ class DeletedTextsTest {
     network = TestNetwork.found(vertx, directory, options -> options.withClock(clock));
     SigningKey key = network.addPerson(Role.MEMBER);
     ada =
-        ParleyClient.create(
+        ParleyClientImpl.create(
             vertx, ClientOptions.of(TestNetwork.url(network.first()), key).withClock(clock));
     bensAddress = network.addPerson(Role.MEMBER).address();
     ben = new Recipient.Peer(bensAddress);

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
@@ -206,7 +206,8 @@ class ExportFollowTest {
   }
 
   private void get(SigningKey key, String path) {
-    ParleyClient client = ParleyClient.blocking(ClientOptions.of(TestNetwork.url(node), key));
+    ParleyClientImpl client =
+        ParleyClientImpl.blocking(ClientOptions.of(TestNetwork.url(node), key));
     try {
       await(client.requests().get(path, json -> json));
     } finally {

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.OperatorKey;
@@ -261,7 +261,8 @@ class ImportAttackTest {
   private static void post(Parley node, SigningKey key, Message record) {
     String entry = "message:" + Base64.getEncoder().encodeToString(RecordCodec.encode(record));
     JsonObject body = JsonObject.of("records", JsonArray.of(entry));
-    ParleyClient client = ParleyClient.blocking(ClientOptions.of(TestNetwork.url(node), key));
+    ParleyClientImpl client =
+        ParleyClientImpl.blocking(ClientOptions.of(TestNetwork.url(node), key));
     try {
       await(client.requests().query("/operator/records", body, json -> json));
     } finally {

@@ -13,7 +13,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.OwnKeys;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.crypto.SigningKey;
@@ -76,9 +76,10 @@ class AccountTest {
     return Account.open(file, "secret"::toCharArray);
   }
 
-  private ChatClient connect(Path file) throws IOException {
+  private ChatClientImpl connect(Path file) throws IOException {
     Account account = open(file);
-    return ChatClient.create(vertx, ClientOptions.of(node.url(), account.key()), account.storage());
+    return ChatClientImpl.create(
+        vertx, ClientOptions.of(node.url(), account.key()), account.storage());
   }
 
   private Path copy() throws IOException {
@@ -91,16 +92,16 @@ class AccountTest {
 
   @Test
   void a_copy_of_only_the_key_file_reads_and_sends() throws IOException {
-    ChatClient original = connect(file);
+    ChatClientImpl original = connect(file);
     await(original.encrypted().keys().publish());
-    ChatClient friend =
-        ChatClient.create(
-            vertx, ClientOptions.of(node.url(), SigningKey.random()), ChatStorage.inMemory());
+    ChatClientImpl friend =
+        ChatClientImpl.create(
+            vertx, ClientOptions.of(node.url(), SigningKey.random()), ChatStorageImpl.inMemory());
     await(friend.encrypted().keys().publish());
     Outgoing hello = Outgoing.of("hello").withConcern(WriteConcern.COMMITTED);
     await(friend.send(new Recipient.Peer(original.address()), hello));
 
-    ChatClient deployed = connect(copy());
+    ChatClientImpl deployed = connect(copy());
 
     Recipient toFriend = new Recipient.Peer(friend.address());
     assertThat(await(deployed.messages(toFriend, MessageFilter.latest(1))).page().messages())
@@ -112,7 +113,7 @@ class AccountTest {
   @Test
   void a_damaged_database_is_named_and_costs_no_key_and_no_message_of_the_node()
       throws IOException {
-    ChatClient before = connect(file);
+    ChatClientImpl before = connect(file);
     Recipient notes = new Recipient.Peer(before.address());
     await(before.publishKey());
     await(before.send(notes, Outgoing.of("note").withConcern(WriteConcern.COMMITTED)));
@@ -208,7 +209,7 @@ class AccountTest {
     byte[] replaced = Files.readAllBytes(file);
 
     assertThatThrownBy(() -> old.rememberNode(CLUB)).hasMessageContaining("another key");
-    OwnKeys.create(old.storage().keys(), new SecureRandom());
+    OwnKeys.create(ChatStorageImpl.of(old.storage()).keys(), new SecureRandom());
 
     assertThat(file).hasBinaryContent(replaced);
   }

@@ -197,8 +197,8 @@ class BackfillTest {
                   }
                 });
     URI url = URI.create("http://127.0.0.1:" + await(liar.listen(0, "127.0.0.1")).actualPort());
-    ChatClient client =
-        ChatClient.create(
+    ChatClientImpl client =
+        ChatClientImpl.create(
             all.vertx, ClientOptions.of(url, ada.key).withClock(all.clock), ada.storage);
 
     assertThatThrownBy(() -> await(client.fetchAll(progress -> {})))

@@ -48,7 +48,7 @@ class ChangesTest {
     chatters.close();
   }
 
-  private static ChatPage page(ChatClient client, Recipient with, MessageFilter filter) {
+  private static ChatPage page(ChatClientImpl client, Recipient with, MessageFilter filter) {
     return await(client.messages(with, filter)).page();
   }
 
@@ -62,7 +62,7 @@ class ChangesTest {
     await(bob.chat.react(alice.dialog, typo, "👍"));
     await(bob.chat.react(alice.dialog, typo, "🎉"));
 
-    for (ChatClient client : List.of(bob.chat, bob.withoutHistory())) {
+    for (ChatClientImpl client : List.of(bob.chat, bob.withoutHistory())) {
       ChatPage page = page(client, alice.dialog, MessageFilter.latest(3));
 
       // Only a device that had the deleted text shows its place.
@@ -81,12 +81,12 @@ class ChangesTest {
     Hash first = alice.says(bob.dialog, "one");
     alice.says(bob.dialog, "two");
     alice.says(bob.dialog, "three");
-    ChatClient running = bob.withoutHistory();
+    ChatClientImpl running = bob.withoutHistory();
     MessageFilter last =
         MessageFilter.latest(2).next(page(running, alice.dialog, MessageFilter.latest(2)).next());
     await(alice.chat.edit(bob.dialog, first, "ONE", Markup.NONE));
 
-    for (ChatClient client : List.of(running, bob.withoutHistory(), bob.chat)) {
+    for (ChatClientImpl client : List.of(running, bob.withoutHistory(), bob.chat)) {
       ChatPage page = page(client, alice.dialog, last);
       assertThat(page.all()).extracting(ChatMessage::text).containsExactly("ONE");
       assertThat(page.hasAllChanges()).isTrue();
@@ -106,7 +106,7 @@ class ChangesTest {
       written.add(0, alice.says(bob.dialog, "text " + i));
       bob.sends(alice.dialog, Content.Reaction.of(written.get(0), "👍"));
     }
-    ChatClient client = bob.withoutHistory();
+    ChatClientImpl client = bob.withoutHistory();
     List<ChatMessage> listed = new ArrayList<>();
 
     for (MessageFilter filter = MessageFilter.latest(2); filter != null; ) {
@@ -259,7 +259,7 @@ class ChangesTest {
   void a_new_device_finds_the_timer_of_a_dialog_before_it_sends() {
     await(alice.chat.setTimer(bob.dialog, Duration.ofDays(1)));
     alice.says(bob.dialog, "later");
-    ChatClient device = bob.start(TestStorage.withKeys(bob.storage.keys()));
+    ChatClientImpl device = bob.start(TestStorage.withKeys(bob.storage.keys()));
 
     await(device.send(alice.dialog, Outgoing.of("mine too").withConcern(WriteConcern.COMMITTED)));
     await(device.setTimer(alice.dialog, Duration.ZERO));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvents.NewMessageImpl;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Content;
@@ -42,8 +42,9 @@ class ChatFeedTest {
                       .recordPage(crew, MessageFilter.latest(1).addressedTo(bob.address)))
               .records()
               .get(0);
-      ChatClient client =
-          ChatClient.of(ParleyClient.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
+      ChatClientImpl client =
+          ChatClientImpl.of(
+              ParleyClientImpl.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
       ChatFeed feed = new ChatFeed(client.reader(), client.devices(), false, () -> {});
       late.change(crew.path() + "/messages", page -> page.put("messages", new JsonArray()));
 

@@ -15,7 +15,7 @@ import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -57,8 +57,8 @@ final class Chatters implements AutoCloseable {
     final SigningKey key = SigningKey.random();
     final Address address = key.address();
     final Recipient dialog = new Recipient.Peer(address);
-    final ChatStorage storage = ChatStorage.inMemory();
-    final ChatClient chat;
+    final ChatStorageImpl storage = ChatStorageImpl.inMemory();
+    final ChatClientImpl chat;
 
     User() {
       OwnKeys.create(storage.keys(), new SecureRandom());
@@ -67,21 +67,21 @@ final class Chatters implements AutoCloseable {
     }
 
     /** The storage of a new device, which has only the secrets that the user has now. */
-    ChatStorage newStorage() {
-      ChatStorage empty = ChatStorage.inMemory();
+    ChatStorageImpl newStorage() {
+      ChatStorageImpl empty = ChatStorageImpl.inMemory();
       empty.keys().update(none -> storage.keys().read());
       return empty;
     }
 
     /** Sends entries as another client would. */
-    void sendsEntries(ChatClient from, Recipient to, MapEntry... entries) {
+    void sendsEntries(ChatClientImpl from, Recipient to, MapEntry... entries) {
       Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(List.of(entries)));
       await(from.encrypted().send(to, draft, WriteConcern.COMMITTED));
     }
 
     /** Another program of this user. */
-    ChatClient start(ChatStorage with) {
-      return ChatClient.create(vertx, ClientOptions.of(node.url(), key).withClock(clock), with);
+    ChatClientImpl start(ChatStorageImpl with) {
+      return ChatClientImpl.create(vertx, ClientOptions.of(node.url(), key).withClock(clock), with);
     }
 
     Hash says(Recipient to, String text) {
@@ -103,7 +103,7 @@ final class Chatters implements AutoCloseable {
     }
 
     /** Another program of this user, which has seen nothing yet. */
-    ChatClient withoutHistory() {
+    ChatClientImpl withoutHistory() {
       return start(TestStorage.withKeys(storage.keys()));
     }
 
@@ -144,11 +144,11 @@ final class Chatters implements AutoCloseable {
 
     final ChatEvent ready;
 
-    Events(ChatClient client) throws InterruptedException {
+    Events(ChatClientImpl client) throws InterruptedException {
       this(client, null);
     }
 
-    Events(ChatClient client, String after) throws InterruptedException {
+    Events(ChatClientImpl client, String after) throws InterruptedException {
       client.events(after).handler(events::add);
       ready = next();
     }

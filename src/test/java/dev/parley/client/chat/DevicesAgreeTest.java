@@ -9,7 +9,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Draft;
@@ -17,7 +17,7 @@ import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.devices.SharedSettings;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -59,7 +59,7 @@ class DevicesAgreeTest {
     all.close();
   }
 
-  private static SharedSettings synced(ChatClient device) {
+  private static SharedSettings synced(ChatClientImpl device) {
     await(device.devices().sync());
     return await(device.devices().settings());
   }
@@ -70,7 +70,7 @@ class DevicesAgreeTest {
         .size();
   }
 
-  private static List<Conversation> inbox(ChatClient device) {
+  private static List<Conversation> inbox(ChatClientImpl device) {
     return await(device.conversations(InboxFilter.ACCEPTED, 50, null)).page().conversations();
   }
 
@@ -85,7 +85,7 @@ class DevicesAgreeTest {
     await(laptop.setReadReceipts(false));
     await(laptop.nameThisDevice("Laptop"));
 
-    ChatClient phone = ada.start(ada.newStorage());
+    ChatClientImpl phone = ada.start(ada.newStorage());
     SharedSettings seen = synced(phone);
     assertThat(seen.nicknames()).containsEntry(ben.address, "Benny");
     assertThat(seen.verifiedAt(ben.address)).isPresent();
@@ -148,15 +148,15 @@ class DevicesAgreeTest {
     assertThat(ownMessages()).isEqualTo(sent + 1);
 
     // This node has what is left when the first messages have expired.
-    ParleyClient plain = ada.chat.encrypted().plain();
+    ParleyClientImpl plain = ada.chat.encrypted().plain();
     Message newest = await(plain.recordPage(ada.dialog, MessageFilter.latest(1))).records().get(0);
     Identity identity = await(plain.identity(ada.address)).orElseThrow();
     all.node.close();
     all.node = ApiNode.at(directory.resolve("later"), all.clock);
     all.node.receive(List.of(identity, newest));
 
-    ChatStorage storage = ada.newStorage();
-    ChatClient phone = ada.start(storage);
+    ChatStorageImpl storage = ada.newStorage();
+    ChatClientImpl phone = ada.start(storage);
     synced(phone);
     assertThat(storage.shared().entries()).contains(unknown);
     assertThat(inbox(phone)).extracting(Conversation::peer).containsExactly(ben.address);
@@ -181,7 +181,7 @@ class DevicesAgreeTest {
     synced(ada.chat);
     assertThat(ownMessages()).isEqualTo(3);
 
-    ChatClient phone = ada.start(ada.newStorage());
+    ChatClientImpl phone = ada.start(ada.newStorage());
     synced(phone);
     List<Address> listed = new ArrayList<>();
     String after = null;
@@ -197,7 +197,7 @@ class DevicesAgreeTest {
   void a_change_without_a_node_is_sent_by_the_next_program() {
     ClientOptions nowhere =
         ClientOptions.of(URI.create("http://127.0.0.1:1"), ada.key).withClock(all.clock);
-    await(ChatClient.create(all.vertx, nowhere, ada.storage).block(ben.address));
+    await(ChatClientImpl.create(all.vertx, nowhere, ada.storage).block(ben.address));
     assertThat(ada.storage.shared().read().hasUnsent()).isTrue();
 
     assertThat(synced(ada.chat).hasUnsent()).isFalse();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
@@ -71,7 +71,7 @@ class ErasingTest {
     alice.says(crew, "afterwards");
 
     // Another start reads the late edit from the node again.
-    for (ChatClient client : List.of(bob.chat, bob.start(bob.storage))) {
+    for (ChatClientImpl client : List.of(bob.chat, bob.start(bob.storage))) {
       List<ChatMessage> read = await(client.messages(crew, MessageFilter.latest(9))).page().all();
       assertThat(read).extracting(ChatMessage::text).startsWith("afterwards", "oh");
       assertThat(read.get(1).quote().isKnown()).isFalse();
@@ -177,7 +177,7 @@ class ErasingTest {
 
     ClientOptions options =
         ClientOptions.of(chatters.node.url(), bob.key).withClock(chatters.clock);
-    await(ChatClient.of(ParleyClient.blocking(options), bob.storage).close());
+    await(ChatClientImpl.of(ParleyClientImpl.blocking(options), bob.storage).close());
 
     assertThat(bob.files()).doesNotContain("secret");
   }

@@ -10,7 +10,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkOptions;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -62,7 +62,7 @@ class FloodedGroupAttackTest {
     return Address.of(ByteBuffer.allocate(Address.LENGTH).putInt(number).array());
   }
 
-  private List<MemberOp> opsOf(ChatClient device) {
+  private List<MemberOp> opsOf(ChatClientImpl device) {
     return await(device.groups().ops(group));
   }
 
@@ -85,7 +85,7 @@ class FloodedGroupAttackTest {
     chatters.node.receive(pushed);
 
     await().until(() -> opsOf(ada.chat).stream().anyMatch(op -> op.key().equals(leave.key())));
-    assertThat(opsOf(ada.start(ChatStorage.inMemory()))).hasSize(5);
+    assertThat(opsOf(ada.start(ChatStorageImpl.inMemory()))).hasSize(5);
     assertThat(await(ada.chat.send(chat, "still here")).isEncrypted()).isTrue();
     assertThat(await(ada.chat.group(group)).members()).containsOnlyKeys(ada.address);
   }

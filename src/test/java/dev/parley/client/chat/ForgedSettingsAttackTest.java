@@ -10,7 +10,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -47,7 +47,7 @@ class ForgedSettingsAttackTest {
     all.close();
   }
 
-  private static SharedSettings synced(ChatClient device) {
+  private static SharedSettings synced(ChatClientImpl device) {
     await(device.devices().sync());
     return await(device.devices().settings());
   }
@@ -75,8 +75,8 @@ class ForgedSettingsAttackTest {
   @Test
   void a_replaced_secret_counts_no_more_and_the_map_is_sent_with_the_new_one() {
     await(ada.chat.devices().setNickname(ben.address, "Benny"));
-    ChatClient thief = ada.start(ada.newStorage());
-    ChatStorage unaware = ada.newStorage();
+    ChatClientImpl thief = ada.start(ada.newStorage());
+    ChatStorageImpl unaware = ada.newStorage();
     // It could be any time: a thief can backdate a message, and leave out its conditions.
     ada.sendsEntries(thief, ada.dialog, block(ben.address, 0));
     await(ada.chat.encrypted().keys().reset());
@@ -122,7 +122,7 @@ class ForgedSettingsAttackTest {
 
   @Test
   void a_flood_of_entries_leaves_room_in_the_file_for_the_users_own_changes() {
-    ChatStorage storage = TestStorage.beside(directory.resolve("key"), ada.key);
+    ChatStorageImpl storage = TestStorage.beside(directory.resolve("key"), ada.key);
     Bytes large = Bytes.of(new byte[1_024]);
     storage
         .shared()

@@ -13,7 +13,7 @@ public final class GroupUpdates {
 
   private GroupUpdates() {}
 
-  public static List<GroupUpdate> seenBy(ChatClient client, Hash group) {
+  public static List<GroupUpdate> seenBy(ChatClientImpl client, Hash group) {
     GroupState state = await(client.encrypted().groupState(group));
     List<MemberOp> ops = client.encrypted().knownGroupOps(group);
     return ops.stream()

@@ -38,13 +38,13 @@ class KeyChangeClientTest {
 
   @TempDir private Path directory;
   private Club club;
-  private ChatClient ada;
-  private ChatClient ben;
-  private ChatClient dora;
+  private ChatClientImpl ada;
+  private ChatClientImpl ben;
+  private ChatClientImpl dora;
   private SigningKey doraKey;
 
   private final SigningKey nextKey = SigningKey.random();
-  private ChatClient next;
+  private ChatClientImpl next;
 
   @BeforeEach
   void start() {
@@ -67,22 +67,22 @@ class KeyChangeClientTest {
     await(next.publishKey());
   }
 
-  private static Recipient peer(ChatClient user) {
+  private static Recipient peer(ChatClientImpl user) {
     return new Recipient.Peer(user.address());
   }
 
-  private static Hash group(ChatClient admin, String title, ChatClient... members) {
+  private static Hash group(ChatClientImpl admin, String title, ChatClientImpl... members) {
     Map<Address, Role> roles = new HashMap<>();
     Stream.of(members).forEach(member -> roles.put(member.address(), Role.MEMBER));
     return await(admin.groups().create(ChatKind.GROUP, title, roles)).chat();
   }
 
-  private static List<NewKey> newKeys(ChatClient user) {
+  private static List<NewKey> newKeys(ChatClientImpl user) {
     await(user.encrypted().readKeyChanges());
     return await(user.keyChanges().list());
   }
 
-  private static List<String> texts(ChatClient reader, Recipient chat, int pageSize) {
+  private static List<String> texts(ChatClientImpl reader, Recipient chat, int pageSize) {
     List<String> texts = new ArrayList<>();
     MessageFilter filter = MessageFilter.latest(pageSize);
     while (true) {
@@ -95,7 +95,7 @@ class KeyChangeClientTest {
     }
   }
 
-  private static List<Recipient> rows(ChatClient user) {
+  private static List<Recipient> rows(ChatClientImpl user) {
     return await(user.conversations(InboxFilter.ALL, 50, null)).page().conversations().stream()
         .map(Conversation::recipient)
         .toList();
@@ -191,7 +191,7 @@ class KeyChangeClientTest {
     assertThat(hasPower(rowing, ada)).isFalse();
   }
 
-  private boolean hasPower(Hash chat, ChatClient user) {
+  private boolean hasPower(Hash chat, ChatClientImpl user) {
     return GroupState.of(await(ben.groups().ops(chat))).membership(user.address()).grants().stream()
         .anyMatch(Grant::power);
   }

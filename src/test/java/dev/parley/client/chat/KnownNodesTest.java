@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.network.NetworkClient;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
@@ -36,7 +36,7 @@ class KnownNodesTest {
 
   @TempDir private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private final ChatStorage storage = ChatStorage.inMemory();
+  private final ChatStorageImpl storage = ChatStorageImpl.inMemory();
   private TestNetwork network;
   private SigningKey ada;
   private URI home;
@@ -59,8 +59,8 @@ class KnownNodesTest {
     await(vertx.close());
   }
 
-  private ChatClient learningClient() {
-    ChatClient chat = ChatClient.create(vertx, ClientOptions.of(home, ada), storage);
+  private ChatClientImpl learningClient() {
+    ChatClientImpl chat = ChatClientImpl.create(vertx, ClientOptions.of(home, ada), storage);
     await(chat.conversations(InboxFilter.ALL, 1, null));
     await().ignoreExceptions().until(() -> !storage.document("nodes").read().isEmpty());
     return chat;
@@ -68,13 +68,13 @@ class KnownNodesTest {
 
   @Test
   void a_listening_client_goes_on_at_a_node_that_it_was_not_given() {
-    ChatClient chat = learningClient();
+    ChatClientImpl chat = learningClient();
     List<ChatEvent> events = new CopyOnWriteArrayList<>();
     chat.events(null).handler(events::add);
-    ChatClient bob =
-        ChatClient.of(
+    ChatClientImpl bob =
+        ChatClientImpl.of(
             network.client(network.first(), network.addPerson(Role.MEMBER)),
-            ChatStorage.inMemory());
+            ChatStorageImpl.inMemory());
     await(chat.encrypted().keys().publish());
     await(bob.encrypted().keys().publish());
     Recipient toAda = new Recipient.Peer(ada.address());
@@ -102,7 +102,7 @@ class KnownNodesTest {
     learningClient();
     network.stop("second");
 
-    ChatClient later = ChatClient.create(vertx, ClientOptions.of(home, ada), storage);
+    ChatClientImpl later = ChatClientImpl.create(vertx, ClientOptions.of(home, ada), storage);
 
     assertThat(await(later.encrypted().plain().node()).peerId())
         .isEqualTo(await(network.client(network.first(), ada).node()).peerId());
@@ -112,8 +112,9 @@ class KnownNodesTest {
   void the_list_of_one_network_is_not_used_for_another() {
     learningClient();
 
-    ChatClient elsewhere =
-        ChatClient.create(vertx, ClientOptions.of(URI.create("http://127.0.0.1:1"), ada), storage);
+    ChatClientImpl elsewhere =
+        ChatClientImpl.create(
+            vertx, ClientOptions.of(URI.create("http://127.0.0.1:1"), ada), storage);
 
     assertThatThrownBy(() -> await(elsewhere.encrypted().plain().node()))
         .hasMessageContaining("127.0.0.1:1");
@@ -121,7 +122,7 @@ class KnownNodesTest {
 
   @Test
   void a_learned_url_is_refused_if_its_node_is_no_sibling_of_the_learned_one() {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(home, ada));
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(home, ada));
     await(client.node());
     client.requests().nodes().learn(Map.of(url(network.first()), Records.node(0)));
 
@@ -133,7 +134,7 @@ class KnownNodesTest {
 
   @Test
   void a_learned_url_is_refused_if_another_node_without_siblings_answers_there() {
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(home, ada));
+    ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(home, ada));
     NodeId learned = await(client.node()).peerId();
     try (ApiNode other = ApiNode.start(directory.resolve("other"))) {
       client.requests().nodes().learn(Map.of(other.url(), learned));

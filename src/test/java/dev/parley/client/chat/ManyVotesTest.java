@@ -11,7 +11,7 @@ import dev.parley.client.content.Poll;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -63,7 +63,7 @@ class ManyVotesTest {
   /** Takes in the votes one by one, as a stream of events does, and shows the poll. */
   private static long bytesToTakeIn(int members, boolean comesPollFirst) {
     GroupState state = groupOf(members);
-    ChatStorage storage = ChatStorage.inMemory();
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
     StoreView view =
         new StoreView(
             storage, new Blocking(ADMIN, Set.of(), SharedSettings.NONE), chat -> state, NOW);

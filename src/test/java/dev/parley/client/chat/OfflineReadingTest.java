@@ -8,7 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.store.TestStorage;
@@ -47,8 +47,9 @@ class OfflineReadingTest {
     all.close();
   }
 
-  private ChatClient offline() {
-    return ChatClient.of(ParleyClient.blocking(ClientOptions.of(NOWHERE, ann.key)), ann.storage);
+  private ChatClientImpl offline() {
+    return ChatClientImpl.of(
+        ParleyClientImpl.blocking(ClientOptions.of(NOWHERE, ann.key)), ann.storage);
   }
 
   @Test

@@ -50,7 +50,7 @@ class OutboxTest {
 
   private Outbox outbox(ChatClient client) {
     Outbox outbox =
-        new Outbox(
+        Outbox.create(
             client,
             (entry, cause) -> rejected.add(entry.content().text() + ": " + cause.getMessage()));
     await(outbox.start());

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.GroupInfo;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.GroupUpdate.Action;
 import dev.parley.client.content.IdentityBlob;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -55,8 +55,8 @@ class ProfilePictureAttackTest {
 
   private static ApiNode node;
 
-  private final ChatClient alice = user();
-  private final ChatClient bob = user();
+  private final ChatClientImpl alice = user();
+  private final ChatClientImpl bob = user();
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -68,12 +68,12 @@ class ProfilePictureAttackTest {
     node.close();
   }
 
-  private static ParleyClient plain() {
-    return ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random()));
+  private static ParleyClientImpl plain() {
+    return ParleyClientImpl.blocking(ClientOptions.of(node.url(), SigningKey.random()));
   }
 
-  private static ChatClient user() {
-    return ChatClient.of(plain(), ChatStorage.inMemory());
+  private static ChatClientImpl user() {
+    return ChatClientImpl.of(plain(), ChatStorageImpl.inMemory());
   }
 
   private static byte[] latin1(String text) {
@@ -163,11 +163,11 @@ class ProfilePictureAttackTest {
 
   @Test
   void the_largest_identities_push_no_other_out_of_an_answer() {
-    ParleyClient client = plain();
+    ParleyClientImpl client = plain();
     List<Address> users = new ArrayList<>();
     // More than a MiB.
     for (int i = 0; i < 130; i++) {
-      ParleyClient user = client.signedBy(SigningKey.random());
+      ParleyClientImpl user = client.signedBy(SigningKey.random());
       await(user.putIdentity(Bytes.of(new byte[Limits.BLOB_BYTES])));
       users.add(user.address());
     }

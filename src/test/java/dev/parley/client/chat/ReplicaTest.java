@@ -64,7 +64,7 @@ class ReplicaTest {
     all.node = all.node.startAgain();
   }
 
-  private static List<String> texts(ChatClient reader, Recipient with) {
+  private static List<String> texts(ChatClientImpl reader, Recipient with) {
     return await(reader.messages(with, MessageFilter.latest(9))).page().messages().stream()
         .map(ChatMessage::text)
         .toList();
@@ -126,7 +126,7 @@ class ReplicaTest {
   @Test
   void a_bot_whose_cursor_is_void_gets_what_it_has_missed_and_nothing_twice() throws Exception {
     copyWhileStopped("node", "backup");
-    ChatClient bot = ben.start(ben.storage);
+    ChatClientImpl bot = ben.start(ben.storage);
     Events before = new Events(bot);
     ada.says(ben.dialog, "seen");
     String cursor = before.next(ChatEvent.Received.class).cursor();

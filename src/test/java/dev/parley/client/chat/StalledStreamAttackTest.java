@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvents.NewMessageImpl;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.chat.Chatters.User;
@@ -32,8 +32,9 @@ class StalledStreamAttackTest {
       mallory.says(trap, "read this");
       LiveEvent event =
           new NewMessageImpl("7", trap, false, mallory.reads(trap).get(0).read().record());
-      ChatClient client =
-          ChatClient.of(ParleyClient.blocking(ClientOptions.of(node.url(), bob.key)), bob.storage);
+      ChatClientImpl client =
+          ChatClientImpl.of(
+              ParleyClientImpl.blocking(ClientOptions.of(node.url(), bob.key)), bob.storage);
       ChatFeed feed = feedOf(client);
 
       node.fail(trap.path() + "/ops");
@@ -64,7 +65,7 @@ class StalledStreamAttackTest {
       LiveEvent event =
           new NewMessageImpl("7", trap, false, mallory.reads(trap).get(0).read().record());
       ClientOptions options = ClientOptions.of(node.url(), bob.key).withRetry(Duration.ofHours(1));
-      ChatClient client = ChatClient.of(ParleyClient.blocking(options), bob.storage);
+      ChatClientImpl client = ChatClientImpl.of(ParleyClientImpl.blocking(options), bob.storage);
 
       node.fail(trap.path() + "/ops");
 
@@ -72,7 +73,7 @@ class StalledStreamAttackTest {
     }
   }
 
-  private static ChatFeed feedOf(ChatClient client) {
+  private static ChatFeed feedOf(ChatClientImpl client) {
     return new ChatFeed(client.reader(), client.devices(), false, () -> {});
   }
 

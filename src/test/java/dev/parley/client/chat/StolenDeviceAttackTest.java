@@ -11,7 +11,7 @@ import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewKey;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -38,13 +38,13 @@ class StolenDeviceAttackTest {
 
   @TempDir private Path directory;
   private Club club;
-  private ChatClient ada;
-  private ChatClient ben;
-  private ChatClient dora;
+  private ChatClientImpl ada;
+  private ChatClientImpl ben;
+  private ChatClientImpl dora;
   private SigningKey doraKey;
 
   private final SigningKey nextKey = SigningKey.random();
-  private ChatClient next;
+  private ChatClientImpl next;
 
   @BeforeEach
   void start() {
@@ -67,29 +67,29 @@ class StolenDeviceAttackTest {
     await(next.publishKey());
   }
 
-  private static Recipient peer(ChatClient user) {
+  private static Recipient peer(ChatClientImpl user) {
     return new Recipient.Peer(user.address());
   }
 
-  private static Hash group(ChatClient admin, String title, ChatClient... members) {
+  private static Hash group(ChatClientImpl admin, String title, ChatClientImpl... members) {
     Map<Address, Role> roles = new HashMap<>();
     Stream.of(members).forEach(member -> roles.put(member.address(), Role.MEMBER));
     return await(admin.groups().create(ChatKind.GROUP, title, roles)).chat();
   }
 
-  private static List<NewKey> newKeys(ChatClient user) {
+  private static List<NewKey> newKeys(ChatClientImpl user) {
     await(user.encrypted().readKeyChanges());
     return await(user.keyChanges().list());
   }
 
-  private ChatClient changeKey(ChatClient user) {
+  private ChatClientImpl changeKey(ChatClientImpl user) {
     SigningKey key = SigningKey.random();
     club.succeed(user, key);
     return club.chat(key, Club.storage());
   }
 
-  private ChatClient invite(ChatClient inviter) {
-    ChatClient helper = club.stranger();
+  private ChatClientImpl invite(ChatClientImpl inviter) {
+    ChatClientImpl helper = club.stranger();
     await(helper.links().join(await(inviter.links().forPerson(LinkOptions.PERSON)).link()));
     return helper;
   }
@@ -98,10 +98,10 @@ class StolenDeviceAttackTest {
   void a_thief_who_is_first_and_has_helpers_is_undone_by_an_admin() {
     Hash rowing = group(ben, "Rowing", dora);
     await(ada.network().add(dora.address(), Role.ADMIN));
-    ChatClient stolen = club.chat(doraKey, Club.storage());
-    ChatClient helper = changeKey(invite(stolen));
-    ChatClient thief = changeKey(stolen);
-    ChatClient secondHelper = invite(thief);
+    ChatClientImpl stolen = club.chat(doraKey, Club.storage());
+    ChatClientImpl helper = changeKey(invite(stolen));
+    ChatClientImpl thief = changeKey(stolen);
+    ChatClientImpl secondHelper = invite(thief);
     assertThatThrownBy(this::lockOut).hasMessageContaining("not_invited");
     NewKey claimed =
         newKeys(ben).stream()
@@ -157,7 +157,7 @@ class StolenDeviceAttackTest {
 
   @Test
   void a_node_that_makes_up_another_roster_is_not_believed() {
-    ChatStorage device = Club.storage();
+    ChatStorageImpl device = Club.storage();
     SigningKey carla = club.network.addPerson(Role.MEMBER);
 
     await(

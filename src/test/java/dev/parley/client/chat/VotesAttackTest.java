@@ -11,7 +11,7 @@ import dev.parley.client.conversation.Repeats;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.History;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
@@ -36,7 +36,7 @@ class VotesAttackTest {
       NodeId.parse("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm");
   private static final Signature UNSIGNED = Signature.parse("01".repeat(Signature.LENGTH));
 
-  private final ChatStorage storage = ChatStorage.inMemory();
+  private final ChatStorageImpl storage = ChatStorageImpl.inMemory();
   private int stamps;
 
   @Test

@@ -4,14 +4,15 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.content.Content;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
 import dev.parley.client.store.StoredMessage;
@@ -33,10 +34,10 @@ final class StoryDevice implements AutoCloseable {
 
   private static final URI NO_NODE = URI.create("http://127.0.0.1:1");
 
-  private final ChatStorage storage = ChatStorage.inMemory();
+  private final ChatStorageImpl storage = ChatStorageImpl.inMemory();
   private final Recipient chat;
   private final Hash chatId;
-  private final ChatClient client;
+  private final ChatClientImpl client;
   private long nowMs;
 
   StoryDevice(Story story) {
@@ -44,7 +45,7 @@ final class StoryDevice implements AutoCloseable {
     chatId = chat.chat(story.reader());
     ClientOptions options =
         ClientOptions.of(NO_NODE, story.readerKey()).withClock(() -> Instant.ofEpochMilli(nowMs));
-    client = ChatClient.of(ParleyClient.blocking(options), storage);
+    client = ChatClientImpl.of(ParleyClientImpl.blocking(options), storage);
     story.blocked().forEach(user -> await(client.block(user)));
     storage
         .chats()

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
@@ -198,7 +198,8 @@ class FormerMemberAttackTest {
 
   @Test
   void as_a_newcomer_he_gets_nothing_that_was_written_while_history_was_off_or_with_a_timer() {
-    ChatClient writer = ChatClient.of(ada.client().plain(), TestStorage.withKeys(ada.store()));
+    ChatClientImpl writer =
+        ChatClientImpl.of(ada.client().plain(), TestStorage.withKeys(ada.store()));
     Hash group = ada.createsGroup(false, ben);
     Recipient to = new Recipient.Group(group);
     Hash hidden = await(writer.send(to, "hidden")).receipt().key();
@@ -222,7 +223,8 @@ class FormerMemberAttackTest {
 
   @Test
   void as_a_newcomer_he_gets_no_edit_of_a_shared_text_that_was_made_while_history_was_off() {
-    ChatClient writer = ChatClient.of(ada.client().plain(), TestStorage.withKeys(ada.store()));
+    ChatClientImpl writer =
+        ChatClientImpl.of(ada.client().plain(), TestStorage.withKeys(ada.store()));
     Hash group = ada.createsGroup(true, ben);
     Recipient to = new Recipient.Group(group);
     Hash shared = await(writer.send(to, "shared")).receipt().key();

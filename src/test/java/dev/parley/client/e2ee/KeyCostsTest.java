@@ -10,9 +10,9 @@ import dev.parley.Wait;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvents.ReadyImpl;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.network.Club;
 import dev.parley.client.store.TestStorage;
@@ -67,9 +67,9 @@ class KeyCostsTest {
   void a_usual_send_of_a_running_client_is_one_small_request() {
     try (LyingNode counting = new LyingNode(node)) {
       TestDevice ben = person();
-      ChatClient ada =
-          ChatClient.of(
-              ParleyClient.blocking(
+      ChatClientImpl ada =
+          ChatClientImpl.of(
+              ParleyClientImpl.blocking(
                   ClientOptions.of(counting.url(), SigningKey.random()).withClock(clock)),
               Club.storage());
       Hash group =
@@ -123,12 +123,12 @@ class KeyCostsTest {
     admin.send(group, "welcome");
     Vertx vertx = Vertx.vertx();
     try {
-      List<ChatClient> online = new ArrayList<>();
+      List<ChatClientImpl> online = new ArrayList<>();
       Set<Address> sawRequest = ConcurrentHashMap.newKeySet();
       for (TestDevice member : members) {
         member.accepts(group).texts(group);
-        ChatClient client =
-            ChatClient.create(
+        ChatClientImpl client =
+            ChatClientImpl.create(
                 vertx,
                 ClientOptions.of(node.url(), member.key()).withClock(clock),
                 TestStorage.withKeys(member.store()));

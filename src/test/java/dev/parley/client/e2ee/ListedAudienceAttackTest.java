@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Author;
 import dev.parley.client.Change;
-import dev.parley.client.GroupClient.History;
+import dev.parley.client.GroupClientImpl.History;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;

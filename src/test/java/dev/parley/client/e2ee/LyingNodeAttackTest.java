@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.Author;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.UntrustedAnswerException;
@@ -158,12 +158,12 @@ class LyingNodeAttackTest {
 
   /** A group from which Alice has removed Mallory. Her node then shows it as it was before. */
   private Hash groupWithHiddenRemoval() {
-    GroupClient groups = alice.client().plain().groups();
+    GroupClientImpl groups = alice.client().plain().groups();
     Map<Address, Role> others = Map.of(bob.address(), Role.ADMIN, mallory.address(), Role.MEMBER);
     Hash group = await(groups.create(ChatKind.GROUP, "Tea", others)).chat();
     AtomicReference<JsonObject> earlier = new AtomicReference<>();
     node.change("/groups/" + group + "/ops", page -> earlier.updateAndGet(none -> page));
-    await(groups.history(group, GroupClient.History.NONE));
+    await(groups.history(group, GroupClientImpl.History.NONE));
     node.change("/groups/" + group + "/ops", page -> earlier.get());
     await(groups.remove(group, mallory.address()));
     return group;
@@ -172,7 +172,7 @@ class LyingNodeAttackTest {
   @Test
   void the_users_own_removal_cannot_be_taken_back_after_a_restart() {
     GroupCache cache = new GroupCache(DeviceStore.inMemory());
-    ParleyClient plain = alice.client().plain();
+    ParleyClientImpl plain = alice.client().plain();
     alice =
         new TestDevice(alice.key(), alice.store(), EncryptedClient.of(plain, alice.store(), cache));
     Hash group = groupWithHiddenRemoval();
@@ -195,9 +195,9 @@ class LyingNodeAttackTest {
   @Test
   void an_undo_keeps_a_removal_that_the_node_hides_and_is_kept_itself() {
     Hash group = groupWithHiddenRemoval();
-    GroupClient groups = alice.client().plain().groups();
+    GroupClientImpl groups = alice.client().plain().groups();
 
-    GroupClient.Undo undo = await(groups.prepareUndo(group, bob.address()));
+    GroupClientImpl.Undo undo = await(groups.prepareUndo(group, bob.address()));
     await(groups.send(undo));
 
     assertThat(undo.after().membership(mallory.address()).isMember()).isFalse();
@@ -232,7 +232,7 @@ class LyingNodeAttackTest {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
     String add =
-        await(alice.client().plain().groups().history(group, GroupClient.History.NONE))
+        await(alice.client().plain().groups().history(group, GroupClientImpl.History.NONE))
             .heads()
             .get(0)
             .toString();
@@ -271,7 +271,7 @@ class LyingNodeAttackTest {
 
   @Test
   void a_channel_without_responses_does_not_show_what_a_former_admin_writes() {
-    GroupClient groups = alice.client().plain().signedBy(alice.key()).groups();
+    GroupClientImpl groups = alice.client().plain().signedBy(alice.key()).groups();
     Hash channel =
         await(groups.create(ChatKind.CHANNEL, "News", Map.of(mallory.address(), Role.ADMIN)))
             .chat();

@@ -7,16 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.Position;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.Mnemonic;
@@ -266,21 +266,21 @@ class MissingKeysTest {
 
   @Test
   void a_message_is_stored_undecrypted_and_opens_when_its_key_comes_though_the_node_has_lost_it() {
-    ChatStorage storage = TestStorage.withKeys(ben.store());
+    ChatStorageImpl storage = TestStorage.withKeys(ben.store());
     Hash group = ada.createsGroup(false, ben);
     Recipient to = new Recipient.Group(group);
     ChatKey key = ChatKey.random(ada.audience(group).state(), CLOCK.millis(), false);
     ada.post(group, SealedControl.seal(key, group, ada.address(), Draft.text("kept")));
-    await(ChatClient.of(ben.client().plain(), storage).messages(to, MessageFilter.latest(5)));
+    await(ChatClientImpl.of(ben.client().plain(), storage).messages(to, MessageFilter.latest(5)));
     ada.grants(group, List.of(), List.of(key), ben);
 
     await(
-        ChatClient.of(ben.client().plain(), storage)
+        ChatClientImpl.of(ben.client().plain(), storage)
             .messages(to, MessageFilter.latest(5).withTimeRange(0, 1)));
 
     assertThat(
             await(
-                    ChatClient.of(ben.client().plain(), storage)
+                    ChatClientImpl.of(ben.client().plain(), storage)
                         .search("kept", MessageFilter.latest(5)))
                 .messages())
         .hasSize(1);
@@ -301,7 +301,7 @@ class MissingKeysTest {
               .withClock(InstantSource.offset(CLOCK, Duration.ofDays(1)))
               .withMaxClockCorrection(Duration.ofDays(2));
       TestDevice writer =
-          new TestDevice(key, store, EncryptedClient.of(ParleyClient.blocking(ahead), store));
+          new TestDevice(key, store, EncryptedClient.of(ParleyClientImpl.blocking(ahead), store));
       Hash group = reader.createsGroup(false, writer);
 
       writer.send(group, "one");

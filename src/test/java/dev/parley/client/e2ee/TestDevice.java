@@ -4,15 +4,15 @@ import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.GroupClient;
+import dev.parley.client.GroupClientImpl;
 import dev.parley.client.LiveEvents.GroupChangeImpl;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
@@ -117,7 +117,8 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
 
   static TestDevice of(URI node, InstantSource clock, SigningKey key, DeviceStore store) {
     ClientOptions options = ClientOptions.of(node, key).withClock(clock);
-    return new TestDevice(key, store, EncryptedClient.of(ParleyClient.blocking(options), store));
+    return new TestDevice(
+        key, store, EncryptedClient.of(ParleyClientImpl.blocking(options), store));
   }
 
   Address address() {
@@ -140,7 +141,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     return await(client.sendUnencrypted(to, Draft.text(text), WriteConcern.COMMITTED));
   }
 
-  GroupClient groups() {
+  GroupClientImpl groups() {
     return client.plain().groups();
   }
 
@@ -223,7 +224,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
 
   /** The list of conversations of a program that has just started with these keys. */
   public List<Conversation> inbox() {
-    ChatClient chat = ChatClient.of(client.plain(), TestStorage.withKeys(store));
+    ChatClientImpl chat = ChatClientImpl.of(client.plain(), TestStorage.withKeys(store));
     return await(chat.conversations(InboxFilter.ALL, 10, null)).page().conversations();
   }
 }

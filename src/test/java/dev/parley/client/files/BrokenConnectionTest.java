@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiNode;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.Pieces;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -69,7 +69,7 @@ class BrokenConnectionTest {
 
   private FileUser user(BreakingProxy proxy) {
     return FileUser.create(node.url())
-        .at(options -> ParleyClient.create(vertx, options), proxy.url());
+        .at(options -> ParleyClientImpl.create(vertx, options), proxy.url());
   }
 
   private void breakThreeTimes(BreakingProxy proxy) {

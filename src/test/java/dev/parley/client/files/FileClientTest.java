@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
@@ -424,7 +424,7 @@ class FileClientTest {
 
   @Test
   void the_parts_of_an_earlier_version_are_not_shown_but_other_messages_of_their_type_are() {
-    ParleyClient plain = ada.chat().encrypted().plain();
+    ParleyClientImpl plain = ada.chat().encrypted().plain();
     Bytes part = Bytes.of(HexFormat.of().parseHex("e2e101040000"));
     await(plain.send(ben.dialog(), Draft.control(4, part), WriteConcern.COMMITTED));
     await(plain.send(ben.dialog(), Draft.of("poll", 4, Bytes.EMPTY), WriteConcern.COMMITTED));

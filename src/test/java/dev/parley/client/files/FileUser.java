@@ -5,15 +5,15 @@ import static dev.parley.Wait.failure;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.OwnKeys;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -24,11 +24,11 @@ import java.util.Random;
 import java.util.function.Function;
 
 /** A running program of a user who sends and fetches files. */
-record FileUser(SigningKey key, ChatStorage storage, ChatClient chat) {
+record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
 
   /** A new user with a published key and a blocking client. */
   static FileUser create(URI node) {
-    ChatStorage storage = ChatStorage.inMemory();
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     FileUser user = new FileUser(SigningKey.random(), storage, null).at(node);
     await(user.chat.encrypted().keys().status());
@@ -37,12 +37,12 @@ record FileUser(SigningKey key, ChatStorage storage, ChatClient chat) {
 
   /** Another program of this user, on the same device. */
   FileUser at(URI... nodes) {
-    return at(ParleyClient::blocking, nodes);
+    return at(ParleyClientImpl::blocking, nodes);
   }
 
-  FileUser at(Function<ClientOptions, ParleyClient> client, URI... nodes) {
-    ParleyClient plain = client.apply(ClientOptions.of(List.of(nodes), key));
-    return new FileUser(key, storage, ChatClient.of(plain, storage));
+  FileUser at(Function<ClientOptions, ParleyClientImpl> client, URI... nodes) {
+    ParleyClientImpl plain = client.apply(ClientOptions.of(List.of(nodes), key));
+    return new FileUser(key, storage, ChatClientImpl.of(plain, storage));
   }
 
   Recipient dialog() {

@@ -6,10 +6,10 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -29,8 +29,8 @@ final class ChatWatcher {
   private static final int MAX_CHATS = 500;
   private static final long RETRY_MS = 15_000;
 
-  private final ChatClient client;
-  private final ParleyClient plain;
+  private final ChatClientImpl client;
+  private final ParleyClientImpl plain;
   private final Consumer<JsonObject> stateListener;
   private final Consumer<Throwable> failureListener;
 
@@ -45,7 +45,9 @@ final class ChatWatcher {
   private int shownListing;
 
   ChatWatcher(
-      ChatClient client, Consumer<JsonObject> stateListener, Consumer<Throwable> failureListener) {
+      ChatClientImpl client,
+      Consumer<JsonObject> stateListener,
+      Consumer<Throwable> failureListener) {
     this.client = client;
     this.plain = client.encrypted().plain();
     this.stateListener = stateListener;

@@ -14,6 +14,7 @@ import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.GroupDetails;
@@ -82,7 +83,7 @@ final class SteeredDevice implements Outbox.Listener {
   // These are null until the device has an account.
   private volatile MortalStorage storage;
   private volatile SteeredHttp http;
-  private volatile ChatClient client;
+  private volatile ChatClientImpl client;
   private volatile Outbox outbox;
   private volatile ChatWatcher watcher;
 
@@ -116,8 +117,8 @@ final class SteeredDevice implements Outbox.Listener {
             .withClock(() -> Instant.ofEpochMilli(all.nowMs() + clockErrorMs));
     storage = new MortalStorage(folder, options.key(), this::died);
     http = new SteeredHttp(all.vertx, options, proxy, all::pause);
-    client = ChatClient.of(http.client(), storage.storage());
-    outbox = new Outbox(client, this);
+    client = ChatClientImpl.of(http.client(), storage.storage());
+    outbox = Outbox.create(client, this);
     watcher = new ChatWatcher(client, state -> tell("state", state), this::failed);
   }
 

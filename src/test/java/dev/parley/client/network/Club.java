@@ -6,11 +6,11 @@ import dev.parley.client.Change;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.OpSender;
-import dev.parley.client.ParleyClient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -36,7 +36,7 @@ public final class Club implements AutoCloseable {
   public final TestNetwork network;
 
   private final Vertx vertx = Vertx.vertx();
-  private final ParleyClient connections;
+  private final ParleyClientImpl connections;
 
   public Club(Path directory) {
     this(directory, options -> options);
@@ -45,7 +45,7 @@ public final class Club implements AutoCloseable {
   public Club(Path directory, UnaryOperator<ParleyOptions> change) {
     network =
         TestNetwork.found(vertx, directory, options -> change.apply(options.withClock(clock)));
-    connections = ParleyClient.create(vertx, options(network.root()));
+    connections = ParleyClientImpl.create(vertx, options(network.root()));
   }
 
   private ClientOptions options(SigningKey key) {
@@ -53,41 +53,41 @@ public final class Club implements AutoCloseable {
   }
 
   /** A client at any node of the network. */
-  public ParleyClient at(Parley node, SigningKey key) {
-    return ParleyClient.create(
+  public ParleyClientImpl at(Parley node, SigningKey key) {
+    return ParleyClientImpl.create(
         vertx, ClientOptions.of(TestNetwork.url(node), key).withClock(clock));
   }
 
-  public ParleyClient root() {
+  public ParleyClientImpl root() {
     return connections;
   }
 
   /** A user who is not in the network. */
-  public ChatClient stranger() {
+  public ChatClientImpl stranger() {
     return chat(SigningKey.random());
   }
 
   /** A user of the network, with a name and a published key. */
-  public ChatClient person(String name, Role role) {
-    ChatClient chat = chat(network.addPerson(role));
+  public ChatClientImpl person(String name, Role role) {
+    ChatClientImpl chat = chat(network.addPerson(role));
     await(chat.encrypted().keys().check());
     await(chat.encrypted().setName(name));
     return chat;
   }
 
-  private ChatClient chat(SigningKey key) {
+  private ChatClientImpl chat(SigningKey key) {
     return chat(key, storage());
   }
 
   /** The storage of a new device, with first keys for encrypted messages. */
-  public static ChatStorage storage() {
-    ChatStorage storage = ChatStorage.inMemory();
+  public static ChatStorageImpl storage() {
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     return storage;
   }
 
-  public ChatClient chat(SigningKey key, ChatStorage storage) {
-    return ChatClient.create(vertx, options(key), storage);
+  public ChatClientImpl chat(SigningKey key, ChatStorageImpl storage) {
+    return ChatClientImpl.create(vertx, options(key), storage);
   }
 
   /** New people who join by a link. */
@@ -115,7 +115,7 @@ public final class Club implements AutoCloseable {
   }
 
   /** Signs the ops with which the web client moves an account to a new key. */
-  public void succeed(ChatClient old, SigningKey next) {
+  public void succeed(ChatClientImpl old, SigningKey next) {
     for (Conversation group : await(new OwnGroups(old.encrypted().plain()).all())) {
       GroupState state = GroupState.of(await(old.groups().ops(group.chat())));
       if (!state.group().isListed()) {

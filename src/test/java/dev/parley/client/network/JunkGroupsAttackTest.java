@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -29,8 +29,8 @@ class JunkGroupsAttackTest {
 
   private Club club;
   private NetworkClient admin;
-  private ParleyClient eve;
-  private ParleyClient ben;
+  private ParleyClientImpl eve;
+  private ParleyClientImpl ben;
 
   @BeforeEach
   void start(@TempDir Path directory) {
@@ -45,17 +45,17 @@ class JunkGroupsAttackTest {
     club.close();
   }
 
-  private ParleyClient person(Role role) {
+  private ParleyClientImpl person(Role role) {
     return club.root().signedBy(club.network.addPerson(role));
   }
 
-  private static Hash create(ParleyClient creator, ParleyClient... members) {
+  private static Hash create(ParleyClientImpl creator, ParleyClientImpl... members) {
     Map<Address, Role> roles = new HashMap<>();
     List.of(members).forEach(member -> roles.put(member.address(), Role.MEMBER));
     return await(creator.groups().create(ChatKind.GROUP, "Boats", roles)).chat();
   }
 
-  private static void read(ParleyClient user, Hash group) {
+  private static void read(ParleyClientImpl user, Hash group) {
     await(user.markRead(new Recipient.Group(group), Hlc.of(user.nowMs(), 0)));
   }
 
@@ -70,7 +70,7 @@ class JunkGroupsAttackTest {
         .sum();
   }
 
-  private JsonObject unused(ParleyClient asker, Address creator, String query) {
+  private JsonObject unused(ParleyClientImpl asker, Address creator, String query) {
     return await(asker.requests().get("/network/unused-groups/" + creator + query, json -> json));
   }
 
@@ -85,7 +85,7 @@ class JunkGroupsAttackTest {
       create(eve);
     }
     create(eve, ben);
-    ParleyClient accomplice = person(Role.MEMBER);
+    ParleyClientImpl accomplice = person(Role.MEMBER);
     read(accomplice, create(eve, accomplice));
     await(admin.remove(accomplice.address()));
     await(admin.remove(eve.address()));
@@ -100,7 +100,7 @@ class JunkGroupsAttackTest {
   @Test
   void an_undo_of_the_purge_brings_the_groups_back() {
     Hash group = create(eve, ben);
-    ParleyClient junior = person(Role.ADMIN);
+    ParleyClientImpl junior = person(Role.ADMIN);
     await(NetworkClient.of(junior).purge(purgeOfEve()));
     await().until(() -> bytesOfEve() == 0);
 

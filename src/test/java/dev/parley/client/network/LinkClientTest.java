@@ -9,7 +9,7 @@ import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.network.LinkRefusedException.Reason;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LinkClientTest {
 
   private Club club;
-  private ChatClient ada;
+  private ChatClientImpl ada;
   private Hash group;
 
   @BeforeEach
@@ -51,7 +51,7 @@ class LinkClientTest {
     club.close();
   }
 
-  private static Hash groupOf(ChatClient admin) {
+  private static Hash groupOf(ChatClientImpl admin) {
     return await(admin.groups().create(ChatKind.GROUP, "Rowing")).chat();
   }
 
@@ -59,7 +59,7 @@ class LinkClientTest {
     return await(ada.links().forGroup(group, options)).link();
   }
 
-  private static Link listed(ChatClient user, Hash chat, JoinLink link) {
+  private static Link listed(ChatClientImpl user, Hash chat, JoinLink link) {
     return await(user.links().list(chat)).stream()
         .filter(one -> one.address().equals(link.key().address()))
         .findFirst()
@@ -70,13 +70,13 @@ class LinkClientTest {
     return await(ada.encrypted().members(group)).members().stream().map(Member::address).toList();
   }
 
-  private static LinkRefusedException refusal(ChatClient user, JoinLink link) {
+  private static LinkRefusedException refusal(ChatClientImpl user, JoinLink link) {
     return (LinkRefusedException) catchThrowable(() -> await(user.links().join(link))).getCause();
   }
 
   @Test
   void a_group_that_was_joined_by_the_link_of_a_colleague_is_no_request() {
-    ChatClient mara = club.stranger();
+    ChatClientImpl mara = club.stranger();
     await(mara.links().join(groupLink(LinkOptions.GROUP)));
     Recipient chat = new Recipient.Group(group);
 
@@ -86,7 +86,7 @@ class LinkClientTest {
   @Test
   void one_link_brings_a_newcomer_into_the_network_and_an_encrypted_group() {
     JoinLink link = JoinLink.parse(groupLink(LinkOptions.GROUP).url());
-    ChatClient mara = club.stranger();
+    ChatClientImpl mara = club.stranger();
 
     LinkPreview preview = await(mara.links().look(link));
     assertThat(preview.group().title()).isEqualTo("Rowing");
@@ -112,9 +112,9 @@ class LinkClientTest {
 
   @Test
   void an_admin_invites_a_person_and_the_next_one_is_told_whom_to_ask() {
-    ChatClient ben = club.person("Ben", Role.ADMIN);
+    ChatClientImpl ben = club.person("Ben", Role.ADMIN);
     JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
-    ChatClient mara = club.stranger();
+    ChatClientImpl mara = club.stranger();
 
     assertThat(await(mara.links().join(link)).inviter().address()).isEqualTo(ben.address());
 
@@ -128,7 +128,7 @@ class LinkClientTest {
 
   @Test
   void only_its_maker_sees_a_link_again() {
-    ChatClient ben = club.person("Ben", Role.ADMIN);
+    ChatClientImpl ben = club.person("Ben", Role.ADMIN);
     JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
     Link listed = listed(ben, club.network.id(), link);
 
@@ -147,7 +147,7 @@ class LinkClientTest {
     JoinLink forNode = await(ada.links().forNode(LinkOptions.NODE)).link();
     JoinLink brief = groupLink(LinkOptions.GROUP.withLifetime(Duration.ofMinutes(1)));
     club.clock.advance(Duration.ofMinutes(2));
-    ChatClient mara = club.stranger();
+    ChatClientImpl mara = club.stranger();
 
     assertThat(refusal(mara, unknown).reason()).isEqualTo(Reason.UNKNOWN);
     assertThat(refusal(mara, forNode).reason()).isEqualTo(Reason.FOR_NODES);
@@ -156,7 +156,7 @@ class LinkClientTest {
 
   @Test
   void a_member_invites_nobody_and_her_link_to_a_group_is_for_colleagues_only() {
-    ChatClient ben = club.person("Ben", Role.MEMBER);
+    ChatClientImpl ben = club.person("Ben", Role.MEMBER);
 
     NewLink made = await(ben.links().forGroup(groupOf(ben), LinkOptions.GROUP));
 
@@ -186,7 +186,7 @@ class LinkClientTest {
     JoinLink leaked = groupLink(LinkOptions.GROUP);
     Address stays = club.join(groupLink(LinkOptions.GROUP), 1).get(0);
     club.join(leaked, 2);
-    ChatClient eve = club.stranger();
+    ChatClientImpl eve = club.stranger();
     await(eve.links().join(leaked));
 
     await(ada.links().throwOut(listed(ada, club.network.id(), leaked)));
@@ -213,7 +213,7 @@ class LinkClientTest {
   @Test
   void those_who_came_by_a_link_can_leave_and_can_be_removed() {
     JoinLink link = groupLink(LinkOptions.GROUP);
-    ChatClient mara = club.stranger();
+    ChatClientImpl mara = club.stranger();
     await(mara.links().join(link));
     Address other = club.join(link, 1).get(0);
 
@@ -227,7 +227,7 @@ class LinkClientTest {
   void undoing_an_admin_throws_out_the_admins_guests_but_not_those_of_others() {
     JoinLink link = groupLink(LinkOptions.GROUP);
     List<Address> guests = club.join(link, 20);
-    ChatClient eve = club.stranger();
+    ChatClientImpl eve = club.stranger();
     await(eve.links().join(link));
     await(ada.groups().add(group, eve.address(), Role.ADMIN));
     await(ada.network().add(eve.address(), Role.ADMIN));

@@ -10,12 +10,12 @@ import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.network.GroupListing.State;
-import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
@@ -53,8 +53,8 @@ class ListedGroupsClientTest {
 
   @TempDir private Path directory;
   private Club club;
-  private ChatClient ada;
-  private ChatClient ben;
+  private ChatClientImpl ada;
+  private ChatClientImpl ben;
   private Hash general;
 
   @BeforeEach
@@ -70,11 +70,11 @@ class ListedGroupsClientTest {
     club.close();
   }
 
-  private static Hash create(ChatClient founder, String title) {
+  private static Hash create(ChatClientImpl founder, String title) {
     return await(founder.network().createListed(ChatKind.GROUP, title, false, false)).chat();
   }
 
-  private static State state(ChatClient user, Hash group) {
+  private static State state(ChatClientImpl user, Hash group) {
     return await(user.network().listedGroups()).stream()
         .filter(one -> one.chat().equals(group))
         .findAny()
@@ -82,13 +82,13 @@ class ListedGroupsClientTest {
         .state();
   }
 
-  private static void says(ChatClient author, Hash group, String text) {
+  private static void says(ChatClientImpl author, Hash group, String text) {
     await(
         author.send(
             new Recipient.Group(group), Outgoing.of(text).withConcern(WriteConcern.COMMITTED)));
   }
 
-  private static List<String> reads(ChatClient reader, Hash group) {
+  private static List<String> reads(ChatClientImpl reader, Hash group) {
     return await(reader.messages(new Recipient.Group(group), MessageFilter.latest(20)))
         .page()
         .messages()
@@ -97,7 +97,7 @@ class ListedGroupsClientTest {
         .toList();
   }
 
-  private static Map<Address, Role> members(ChatClient reader, Hash group) {
+  private static Map<Address, Role> members(ChatClientImpl reader, Hash group) {
     await(reader.encrypted().readGroup(group));
     return await(reader.group(group)).members();
   }
@@ -119,8 +119,8 @@ class ListedGroupsClientTest {
             .stamped(Hlc.of(nowMs, 0)));
   }
 
-  private ChatClient asksToJoin() {
-    ChatClient newcomer = club.stranger();
+  private ChatClientImpl asksToJoin() {
+    ChatClientImpl newcomer = club.stranger();
     await(newcomer.join(await(ada.links().withApproval()).link()));
     return newcomer;
   }
@@ -128,7 +128,7 @@ class ListedGroupsClientTest {
   @Test
   void a_newcomer_joins_general_and_gets_its_history_from_a_member() {
     says(ben, general, "welcome");
-    ChatClient mara = club.person("Mara", Role.MEMBER);
+    ChatClientImpl mara = club.person("Mara", Role.MEMBER);
     assertThat(state(mara, general)).isEqualTo(State.DUE);
 
     assertThat(await(mara.network().joinDue()))
@@ -152,7 +152,7 @@ class ListedGroupsClientTest {
   void a_member_who_has_not_heard_of_a_newcomer_encrypts_for_her() {
     Hash juniors = create(ben, "Juniors");
     says(ben, juniors, "before");
-    ChatClient mara = club.person("Mara", Role.MEMBER);
+    ChatClientImpl mara = club.person("Mara", Role.MEMBER);
     await(mara.network().joinListed(juniors));
 
     says(ben, juniors, "after");
@@ -182,7 +182,7 @@ class ListedGroupsClientTest {
 
   @Test
   void a_smuggled_stranger_and_somebody_who_waits_get_no_key() {
-    ChatClient waiting = asksToJoin();
+    ChatClientImpl waiting = asksToJoin();
     await(waiting.setName("Mara"));
     SigningKey stranger = SigningKey.random();
     Bytes blob = await(club.root().identity(waiting.address())).orElseThrow().blob();
@@ -193,7 +193,7 @@ class ListedGroupsClientTest {
             .stamped(Hlc.of(nowMs, 0)));
     assertThat(await(club.root().identity(stranger.address()))).isPresent();
 
-    ChatClient writer = club.person("Carl", Role.MEMBER);
+    ChatClientImpl writer = club.person("Carl", Role.MEMBER);
     await(writer.network().joinDue());
     smuggle(stranger.address(), general);
     smuggle(waiting.address(), general);
@@ -213,7 +213,7 @@ class ListedGroupsClientTest {
   @Test
   void a_listed_group_is_no_message_request_without_a_read_position() {
     Recipient group = new Recipient.Group(general);
-    ChatClient mara = club.person("Mara", Role.MEMBER);
+    ChatClientImpl mara = club.person("Mara", Role.MEMBER);
 
     smuggle(mara.address(), general);
 
@@ -281,7 +281,7 @@ class ListedGroupsClientTest {
     await(ada.network().joinListed(juniors));
     await().until(() -> members(ada, juniors).get(ada.address()) == Role.ADMIN);
     SigningKey key = SigningKey.random();
-    ChatStorage storage = Club.storage();
+    ChatStorageImpl storage = Club.storage();
 
     club.succeed(ben, key);
 
@@ -318,7 +318,7 @@ class ListedGroupsClientTest {
     JoinLink link = await(ada.links().forGroup(crew, LinkOptions.GROUP)).link();
     int port = club.network.first().httpPort();
     restart(port, "first", "backup");
-    ChatClient dora = club.stranger();
+    ChatClientImpl dora = club.stranger();
     await(dora.join(link));
     await(dora.groups().leave(crew));
     restart(port, "backup", "first");
@@ -360,7 +360,7 @@ class ListedGroupsClientTest {
 
   @Test
   void the_link_with_approval_is_the_same_again_after_its_maker_has_gone() {
-    ChatClient cem = club.person("Cem", Role.ADMIN);
+    ChatClientImpl cem = club.person("Cem", Role.ADMIN);
     JoinLink link = await(cem.links().withApproval()).link();
     await(ada.network().remove(cem.address()));
 
@@ -370,7 +370,7 @@ class ListedGroupsClientTest {
 
   @Test
   void a_newcomer_is_out_until_an_admin_approves() {
-    ChatClient mara = asksToJoin();
+    ChatClientImpl mara = asksToJoin();
     await(mara.setName("Mara"));
     assertThat(await(mara.network().isWaiting())).isTrue();
     assertThat(await(ada.network().get()).waiting()).containsExactly(mara.address());
@@ -389,7 +389,7 @@ class ListedGroupsClientTest {
 
   @Test
   void declining_keeps_the_link_and_throwing_it_out_takes_those_who_wait() {
-    ChatClient eve = asksToJoin();
+    ChatClientImpl eve = asksToJoin();
     JoinLink link = await(ben.links().withApproval()).link();
 
     await(ada.network().remove(eve.address()));

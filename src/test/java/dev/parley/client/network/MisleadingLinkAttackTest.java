@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.crypto.JoinLink;
@@ -32,8 +32,8 @@ class MisleadingLinkAttackTest {
 
   private ApiNode node;
   private LyingNode liar;
-  private ParleyClient eve;
-  private ParleyClient mara;
+  private ParleyClientImpl eve;
+  private ParleyClientImpl mara;
   private Hash trap;
 
   @BeforeEach
@@ -51,8 +51,8 @@ class MisleadingLinkAttackTest {
     node.close();
   }
 
-  private static ParleyClient client(URI url) {
-    return ParleyClient.blocking(ClientOptions.of(url, SigningKey.random()));
+  private static ParleyClientImpl client(URI url) {
+    return ParleyClientImpl.blocking(ClientOptions.of(url, SigningKey.random()));
   }
 
   private JsonObject trapFor(JoinLink link, String kind) {
@@ -86,7 +86,7 @@ class MisleadingLinkAttackTest {
 
   @Test
   void a_link_to_a_group_leads_into_no_other_group() {
-    ParleyClient ada = client(node.url());
+    ParleyClientImpl ada = client(node.url());
     Hash real = await(ada.groups().create(ChatKind.GROUP, "Rowing")).chat();
     JoinLink link = await(LinkClient.of(ada).forGroup(real, LinkOptions.GROUP)).link();
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NetworkClientTest {
 
   private Club club;
-  private ChatClient ada;
-  private ChatClient ben;
+  private ChatClientImpl ada;
+  private ChatClientImpl ben;
   private NetworkClient admin;
 
   @BeforeEach
@@ -121,7 +121,7 @@ class NetworkClientTest {
   @Test
   void who_was_thrown_out_with_a_link_does_not_return_by_another_one() {
     JoinLink leaked = await(ada.links().forPerson(LinkOptions.GROUP)).link();
-    ChatClient eve = club.stranger();
+    ChatClientImpl eve = club.stranger();
     await(eve.links().join(leaked));
 
     await(admin.throwOut(leaked.key().address()));
@@ -133,7 +133,7 @@ class NetworkClientTest {
   @Test
   void throwing_out_an_inviter_does_not_undo_the_removal_of_his_guest() {
     await(admin.add(ben.address(), Role.ADMIN));
-    ChatClient eve = club.stranger();
+    ChatClientImpl eve = club.stranger();
     await(eve.links().join(await(ben.links().forPerson(LinkOptions.PERSON)).link()));
     await(admin.remove(eve.address()));
 
@@ -146,7 +146,7 @@ class NetworkClientTest {
   @Test
   void a_new_key_neither_escapes_a_throw_out_nor_saves_the_link_of_the_old_one() {
     JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
-    ChatClient eve = club.stranger();
+    ChatClientImpl eve = club.stranger();
     await(eve.links().join(link));
     SigningKey next = SigningKey.random();
     club.succeed(eve, next);
@@ -208,7 +208,7 @@ class NetworkClientTest {
 
   @Test
   void adding_a_member_again_does_not_make_the_member_a_guest() {
-    ChatClient eve = club.person("Eve", Role.ADMIN);
+    ChatClientImpl eve = club.person("Eve", Role.ADMIN);
     await(eve.network().add(ben.address(), Role.MEMBER));
 
     assertThat(await(admin.letInBy(eve.address()))).isEmpty();

@@ -34,7 +34,7 @@ record Chatter(SigningKey key) {
   }
 
   /** Stores a message from somebody, with a time in Unix milliseconds. */
-  StoredMessage gets(ChatStorage storage, Chatter author, Draft draft, long ms) {
+  StoredMessage gets(ChatStorageImpl storage, Chatter author, Draft draft, long ms) {
     StoredMessage message = from(author, draft, ms);
     add(storage, author, message);
     return message;
@@ -47,13 +47,13 @@ record Chatter(SigningKey key) {
     return StoredMessage.of(new ReadMessage(message, message, SEALED), ms);
   }
 
-  void add(ChatStorage storage, Chatter peer, StoredMessage... messages) {
+  void add(ChatStorageImpl storage, Chatter peer, StoredMessage... messages) {
     ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, user -> false);
     storage.history().add(List.of(messages), facts, NOW);
   }
 
   /** The texts of a dialog after their changes, the oldest first. */
-  List<String> reads(ChatStorage storage, Chatter peer) {
+  List<String> reads(ChatStorageImpl storage, Chatter peer) {
     ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, user -> false);
     return storage
         .history()

@@ -10,7 +10,7 @@ class FolderTest {
 
   @Test
   void a_document_is_decrypted_once_until_somebody_changes_it() {
-    ChatStorage storage = ChatStorage.inMemory();
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
     DeviceStore reader = storage.document("shared");
     DeviceStore writer = storage.document("shared");
     writer.update(old -> Bytes.of(new byte[] {1}));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class HistoryTest {
   private final Chatter ann = Chatter.create();
   private final Chatter bob = Chatter.create();
-  private final ChatStorage storage = ChatStorage.inMemory();
+  private final ChatStorageImpl storage = ChatStorageImpl.inMemory();
 
   @Test
   void what_is_shown_and_what_is_erased_does_not_depend_on_the_order_of_arrival() {
@@ -38,7 +38,7 @@ class HistoryTest {
       }
       all.addAll(all.subList(0, random.nextInt(all.size())).stream().toList());
       Collections.shuffle(all, random);
-      ChatStorage device = ChatStorage.inMemory();
+      ChatStorageImpl device = ChatStorageImpl.inMemory();
 
       all.forEach(message -> ann.add(device, bob, message));
 
@@ -112,7 +112,7 @@ class HistoryTest {
 
   @Test
   void above_its_limit_the_largest_chat_loses_its_oldest_messages() {
-    ChatStorage small = new ChatStorage(storage.database, 1 << 20, keys -> keys);
+    ChatStorageImpl small = new ChatStorageImpl(storage.database, 1 << 20, keys -> keys);
     Chatter eve = Chatter.create();
     ann.gets(small, bob, Draft.text("the oldest"), NOW - 9_000);
 

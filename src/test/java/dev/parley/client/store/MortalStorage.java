@@ -18,7 +18,7 @@ public final class MortalStorage {
 
   private final Path file;
   private final Path inheritance;
-  private final ChatStorage storage;
+  private final ChatStorageImpl storage;
   private final SQLiteConnection connection;
   private final AtomicInteger writesToLive = new AtomicInteger();
   private volatile boolean isDead;
@@ -33,7 +33,7 @@ public final class MortalStorage {
     if (Files.exists(inheritance)) {
       Files.move(inheritance, file);
     }
-    this.storage = ChatStorage.beside(keyFile, key, keys -> keys);
+    this.storage = ChatStorageImpl.beside(keyFile, key, keys -> keys);
     // The process never really ends, so nothing has to wait for the disk.
     storage.database.update("PRAGMA synchronous = OFF");
     this.connection =
@@ -58,7 +58,7 @@ public final class MortalStorage {
         });
   }
 
-  public ChatStorage storage() {
+  public ChatStorageImpl storage() {
     return storage;
   }
 

@@ -23,7 +23,7 @@ class StolenDatabaseAttackTest {
   @TempDir private Path directory;
   private final Chatter ann = Chatter.create();
   private final Chatter bob = Chatter.create();
-  private ChatStorage storage;
+  private ChatStorageImpl storage;
   private Path file;
   private StoredMessage first;
 
@@ -54,7 +54,7 @@ class StolenDatabaseAttackTest {
 
   @Test
   void another_key_opens_nothing() {
-    ChatStorage stolen = TestStorage.beside(directory.resolve("key"), bob.key());
+    ChatStorageImpl stolen = TestStorage.beside(directory.resolve("key"), bob.key());
 
     assertThatThrownBy(() -> stolen.keys().read()).hasMessageContaining("belongs to another key");
   }

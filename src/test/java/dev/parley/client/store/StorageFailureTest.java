@@ -29,7 +29,7 @@ class StorageFailureTest {
   @TempDir private Path directory;
   private final Chatter ann = Chatter.create();
   private final Chatter bob = Chatter.create();
-  private ChatStorage storage;
+  private ChatStorageImpl storage;
   private Path file;
 
   @BeforeEach
@@ -40,7 +40,7 @@ class StorageFailureTest {
     ann.gets(storage, bob, Draft.text("first"), NOW - 100_000);
   }
 
-  private ChatStorage open() {
+  private ChatStorageImpl open() {
     return TestStorage.beside(directory.resolve("key"), ann.key());
   }
 
@@ -77,7 +77,7 @@ class StorageFailureTest {
         damaged[at] = (byte) (round % 2 == 0 ? 0 : random.nextInt());
       }
       Files.write(file, damaged);
-      ChatStorage opened = open();
+      ChatStorageImpl opened = open();
       try {
         assertThat(ann.reads(opened, bob)).isSubsetOf("first");
         // An account restores a missing secret from its key file.
@@ -105,7 +105,7 @@ class StorageFailureTest {
     public static void main(String[] args) {
       Chatter ann = new Chatter(SigningKey.of(HexFormat.of().parseHex(args[1])));
       Chatter bob = new Chatter(SigningKey.of(HexFormat.of().parseHex(args[2])));
-      ChatStorage storage = TestStorage.beside(Path.of(args[0]), ann.key());
+      ChatStorageImpl storage = TestStorage.beside(Path.of(args[0]), ann.key());
       while (true) {
         System.out.println(addNext(storage, ann, bob));
         // The other program gets the lock in this pause.
@@ -114,7 +114,7 @@ class StorageFailureTest {
     }
   }
 
-  private static int addNext(ChatStorage storage, Chatter ann, Chatter bob) {
+  private static int addNext(ChatStorageImpl storage, Chatter ann, Chatter bob) {
     return storage.write(
         () -> {
           int count =

@@ -13,21 +13,21 @@ public final class TestStorage {
   private TestStorage() {}
 
   /** An empty storage in memory that shares its keys with another one. */
-  public static ChatStorage withKeys(DeviceStore keys) {
-    return withKeys(ChatStorage.inMemory(), keys);
+  public static ChatStorageImpl withKeys(DeviceStore keys) {
+    return withKeys(ChatStorageImpl.inMemory(), keys);
   }
 
   /** The same database with other keys. */
-  public static ChatStorage withKeys(ChatStorage storage, DeviceStore keys) {
-    return new ChatStorage(storage.database, Long.MAX_VALUE, own -> keys);
+  public static ChatStorageImpl withKeys(ChatStorageImpl storage, DeviceStore keys) {
+    return new ChatStorageImpl(storage.database, Long.MAX_VALUE, own -> keys);
   }
 
-  public static ChatStorage beside(Path keyFile, SigningKey key) {
-    return ChatStorage.beside(keyFile, key, keys -> keys);
+  public static ChatStorageImpl beside(Path keyFile, SigningKey key) {
+    return ChatStorageImpl.beside(keyFile, key, keys -> keys);
   }
 
   /** The decrypted content of all messages and documents but the user's keys, in lower case. */
-  public static String dump(ChatStorage storage) {
+  public static String dump(ChatStorageImpl storage) {
     DeviceDatabase database = storage.database;
     List<String> rows = new ArrayList<>();
     rows.addAll(
@@ -42,11 +42,11 @@ public final class TestStorage {
   }
 
   /** Lets no row be added that needs another page, as on a full disk. */
-  public static void fillDisk(ChatStorage storage) {
+  public static void fillDisk(ChatStorageImpl storage) {
     storage.database.number("PRAGMA max_page_count = 1");
   }
 
-  public static void freeDisk(ChatStorage storage) {
+  public static void freeDisk(ChatStorageImpl storage) {
     storage.database.number("PRAGMA max_page_count = 1000000");
   }
 }

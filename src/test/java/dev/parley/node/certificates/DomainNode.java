@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.HexSecretFile;
@@ -145,7 +145,8 @@ final class DomainNode implements AutoCloseable {
   /** The URL that a private node has in the list of nodes; null if it has none. */
   URI listedUrl() throws IOException {
     SigningKey root = SigningKey.of(HexSecretFile.read(RootKeyFile.in(data)));
-    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(TestNetwork.url(node), root));
+    ParleyClientImpl client =
+        ParleyClientImpl.create(vertx, ClientOptions.of(TestNetwork.url(node), root));
     try {
       return await(NetworkClient.of(client).get()).nodes().get(0).url();
     } finally {

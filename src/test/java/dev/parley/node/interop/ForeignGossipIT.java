@@ -5,7 +5,7 @@ import static dev.parley.node.interop.JavaNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -50,7 +50,7 @@ class ForeignGossipIT {
       foreigner.announce(Domain.MESSAGES, key);
       eventually(() -> assertThat(node.records(Domain.MESSAGES)).hasSize(1));
 
-      ParleyClient client = node.client(users.bob);
+      ParleyClientImpl client = (ParleyClientImpl) node.client(users.bob);
       Message read =
           await(
                   client.recordPage(

@@ -3,7 +3,7 @@ package dev.parley.cli.chat.text;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
@@ -18,7 +18,7 @@ public final class NewKeyCommands {
   private NewKeyCommands() {}
 
   /** The new keys that the user can accept in a dialog, or put into a group. */
-  public static Future<List<NewKey>> offered(ChatClient client, Recipient open) {
+  public static Future<List<NewKey>> offered(ChatClientImpl client, Recipient open) {
     if (open instanceof Recipient.Peer peer) {
       return client
           .keyChanges()
@@ -34,7 +34,7 @@ public final class NewKeyCommands {
 
   /** A line for each offer in a chat, with the command that accepts it. It never fails. */
   public static Future<List<String>> notices(
-      ChatClient client, Recipient open, Function<NewKey, String> command) {
+      ChatClientImpl client, Recipient open, Function<NewKey, String> command) {
     return offered(client, open)
         .compose(offers -> lines(client, offers, one -> " To accept it: " + command.apply(one)))
         .compose(
@@ -45,7 +45,7 @@ public final class NewKeyCommands {
   }
 
   /** A line for each person in a chat who has lately replaced the keys for encrypted messages. */
-  public static Future<List<String>> newSecrets(ChatClient client, Recipient open) {
+  public static Future<List<String>> newSecrets(ChatClientImpl client, Recipient open) {
     return client
         .encrypted()
         .newSecrets(open)
@@ -65,7 +65,7 @@ public final class NewKeyCommands {
    * Says who has a new key, and who vouches for it. Addresses are shown, since names prove nothing.
    */
   public static Future<List<String>> lines(
-      ChatClient client, List<NewKey> changes, Function<NewKey, String> ending) {
+      ChatClientImpl client, List<NewKey> changes, Function<NewKey, String> ending) {
     if (changes.isEmpty()) {
       return Future.succeededFuture(List.of());
     }

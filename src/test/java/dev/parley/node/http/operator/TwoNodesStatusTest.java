@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.crypto.SigningKey;
@@ -43,7 +43,7 @@ class TwoNodesStatusTest {
   private TestNetwork network;
   private Parley first;
   private Parley second;
-  private ParleyClient operator;
+  private ParleyClientImpl operator;
   private Host dialler;
 
   @BeforeEach

@@ -1,0 +1,646 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.GroupClientImpl;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.Procedures;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
+import dev.parley.client.Sent;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.content.Markup;
+import dev.parley.client.conversation.Actions;
+import dev.parley.client.devices.DevicesClient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.files.FileClient;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
+import dev.parley.client.network.Link;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.client.store.ChatStorage;
+import dev.parley.client.store.ChatStorageImpl;
+import dev.parley.client.store.FetchProgress;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.ReadStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Implements {@link ChatClient}, and adds the methods that only Parley itself uses. */
+@NullMarked
+public final class ChatClientImpl implements ChatClient {
+
+  /** How long {@link #close} waits for the exchange of keys. */
+  private static final long SETTLE_SECONDS = 10;
+
+  private final EncryptedClient client;
+  private final ChatStorageImpl storage;
+  private final FileClient files;
+  private final Procedures procedures;
+  private final ChatReader reader;
+  private final ChatWriter writer;
+  private final DevicesClient devices;
+  private final LinkCleaner cleaner;
+  private final KnownNodes nodes;
+  private final AtomicBoolean isErasing = new AtomicBoolean();
+
+  /** The streams that the program still has. */
+  private final Set<ChatStream<?>> streams =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private ChatClientImpl(ParleyClientImpl plain, ChatStorageImpl storage) {
+    this.storage = storage;
+    this.procedures = plain.procedures();
+    this.client =
+        EncryptedClient.of(
+            plain.reportingTo(this::keepSigned),
+            storage.keys(),
+            storage.groups(),
+            this::isAccepted);
+    this.reader = new ChatReader(client, storage);
+    this.devices =
+        new DevicesClient(client, storage.shared(), () -> procedures.call(reader::blocking));
+    this.files = FileClient.of(client, storage.document("uploads"));
+    this.writer = new ChatWriter(reader, files, devices);
+    this.cleaner = new LinkCleaner(client.plain());
+    this.nodes = KnownNodes.keep(client.plain(), storage.document("nodes"));
+    client.onKeys(chat -> List.copyOf(streams).forEach(ChatStream::wake));
+    procedures.start(reader::eraseExpired);
+  }
+
+  /** Grants and shared settings have to be handed back too, and are in no list of messages. */
+  private void keepSigned(Message message) {
+    if (message.directive().isAddressed() || address().equals(message.peer())) {
+      ChatReader.tryToFetch(() -> storage.signed().put(message));
+    }
+  }
+
+  private Future<Boolean> isAccepted(EncryptedClient asker, Recipient chat) {
+    return procedures.call(() -> new FellowChats(asker).isAccepted(chat, storage.shared().read()));
+  }
+
+  /** Returns false if a chat is the message request of a stranger. */
+  public Future<Boolean> isAccepted(Recipient chat) {
+    return isAccepted(client, chat);
+  }
+
+  public static ChatClientImpl create(Vertx vertx, ClientOptions options, ChatStorage storage) {
+    return of(ParleyClientImpl.create(vertx, options), storage);
+  }
+
+  public static ChatClientImpl of(ParleyClient client, ChatStorage storage) {
+    return new ChatClientImpl((ParleyClientImpl) client, ChatStorageImpl.of(storage));
+  }
+
+  @Override
+  public Address address() {
+    return client.plain().address();
+  }
+
+  /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
+  public EncryptedClient encrypted() {
+    return client;
+  }
+
+  /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
+  public FileClient files() {
+    return files;
+  }
+
+  @Override
+  public GroupClientImpl groups() {
+    return client.plain().groups();
+  }
+
+  /** Joins by links, and makes and revokes them. */
+  public LinkClient links() {
+    return LinkClient.of(client.plain())
+        .reportingJoins(
+            (chat, link) -> ChatReader.tryToFetch(() -> reader.sync.joined(chat, link)));
+  }
+
+  /** The private network that the node is in, with its people. */
+  public NetworkClient network() {
+    return NetworkClient.of(client.plain());
+  }
+
+  /** What the user's devices agree on: nicknames, mutes, pins and more. */
+  public DevicesClient devices() {
+    return devices;
+  }
+
+  /** Lists and accepts the new keys of other people. */
+  public KeyChangeClient keyChanges() {
+    return new KeyChangeClient(this);
+  }
+
+  @Override
+  public Future<Void> publishKey() {
+    return procedures.run(
+        () -> {
+          KeyStatus status = await(client.keys().restore());
+          if (status instanceof KeyStatus.Unpublished it && !it.seenBefore()) {
+            status = await(client.keys().publish());
+          }
+          if (status instanceof KeyStatus.Unknown) {
+            throw new RefusedException(
+                NODE_SYNCING,
+                "the node is still fetching records, and your key may be among them; try again later");
+          } else if (!(status instanceof KeyStatus.Ready)) {
+            throw status.toException();
+          }
+        });
+  }
+
+  @Override
+  public Future<Sent> send(Recipient to, String text) {
+    return send(to, Outgoing.of(text));
+  }
+
+  @Override
+  public Future<Sent> reply(ChatMessage to, String text) {
+    return send(to.chat(), Outgoing.of(text).withReplyTo(to.id()));
+  }
+
+  @Override
+  public Future<Sent> send(Recipient to, Outgoing message) {
+    return procedures.call(() -> writer.send(to, message, new ChatWriter.Attempts()));
+  }
+
+  @Override
+  public Future<Sent> send(Recipient to, Content content) {
+    if (content instanceof Content.Text text) {
+      return procedures.call(
+          () -> writer.send(to, text, Outgoing.of(text.text()), new ChatWriter.Attempts()));
+    }
+    return change(to, () -> content);
+  }
+
+  @Override
+  public Future<Sent> react(Recipient chat, Hash id, String emoji) {
+    return change(chat, () -> Content.Reaction.of(id, emoji));
+  }
+
+  @Override
+  public Future<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
+    return change(chat, () -> writer.voteOn(chat, id, options));
+  }
+
+  private Future<Sent> change(Recipient chat, Supplier<Content> change) {
+    return procedures.call(() -> writer.change(chat, change.get(), new ChatWriter.Attempts()));
+  }
+
+  @Override
+  public Future<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
+    return change(chat, () -> Content.Edit.of(id, text, markup));
+  }
+
+  @Override
+  public Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
+    return change(chat, () -> new Content.Delete(ids.stream().distinct().toList()));
+  }
+
+  @Override
+  public Future<Sent> forward(Recipient from, Hash id, Recipient to) {
+    return procedures.call(
+        () -> {
+          ChatMessage message =
+              writer.target(from, id, Actions::forward, "you cannot forward this message");
+          Map<Address, String> names = await(names(message.users()));
+          Outgoing copy =
+              Outgoing.forwarding(
+                  (Content.Text) message.content(), user -> names.getOrDefault(user, ""));
+          for (FileDownload file : message.downloads()) {
+            copy = copy.withFile(await(files.copy(file)));
+          }
+          return await(send(to, copy));
+        });
+  }
+
+  @Override
+  public Future<Path> save(FileDownload file, Path directory) {
+    return files.save(file, directory);
+  }
+
+  @Override
+  public Future<byte[]> read(FileDownload file) {
+    return files.read(file);
+  }
+
+  @Override
+  public ReadStream<Buffer> stream(FileDownload file, long from, long to) {
+    return files.stream(file, from, to);
+  }
+
+  @Override
+  public Future<Void> cancel(FileUpload file) {
+    return files.cancel(file);
+  }
+
+  @Override
+  public Future<Receipt> setTimer(Recipient chat, Duration timer) {
+    return change(chat, () -> new Content.Timer(timer)).map(Sent::receipt);
+  }
+
+  @Override
+  public Future<Receipt> setHistory(Hash group, boolean isOn) {
+    return groups().setHistory(group, isOn);
+  }
+
+  @Override
+  public Future<Duration> timer(Recipient chat) {
+    return procedures.call(() -> writer.timer(chat));
+  }
+
+  @Override
+  public ReadStream<ChatMessage> incoming() {
+    return chatStream(
+        null,
+        (event, events) -> {
+          requireKeys(event);
+          return incoming(events);
+        });
+  }
+
+  private <T> ReadStream<T> chatStream(
+      @Nullable String after, BiFunction<LiveEvent, List<ChatEvent>, List<T>> select) {
+    ChatStream<T> stream = new ChatStream<>(this, after != null, select);
+    streams.add(stream);
+    return client.plain().events(after, stream);
+  }
+
+  /** Checks the keys after each connection, and when the user's identity has changed. */
+  private void requireKeys(LiveEvent event) {
+    boolean isOwnIdentity =
+        event instanceof NewIdentityImpl it && it.identity().author().equals(address());
+    if ((isOwnIdentity || event instanceof LiveEvent.Ready)
+        && await(client.keys().check().otherwiseEmpty()) instanceof KeyStatus.Elsewhere elsewhere) {
+      throw elsewhere.toException();
+    }
+  }
+
+  /** Events are the clock of a running client, so they also start its regular work. */
+  void doRegularWork(LiveEvent event) {
+    cleaner.note(event);
+    if (!(event instanceof LiveEvent.Interrupted)) {
+      cleaner.runIfDue();
+      eraseDue();
+      devices.tick();
+    }
+  }
+
+  /** Erases in the background what is due. One run at a time is enough. */
+  private void eraseDue() {
+    if (isErasing.compareAndSet(false, true)) {
+      procedures.start(reader::eraseDue).onComplete(done -> isErasing.set(false));
+    }
+  }
+
+  private List<ChatMessage> incoming(List<ChatEvent> events) {
+    List<ChatMessage> messages = new ArrayList<>();
+    for (ChatEvent event : events) {
+      if (event instanceof ChatEvent.Received it) {
+        messages.add(it.message());
+      } else if (event instanceof ChatEvent.Decrypted it) {
+        messages.add(it.message());
+      } else if (event instanceof ChatEvent.Failed it) {
+        LoggerFactory.getLogger(ChatClient.class)
+            .warn("An event was skipped (chat: {}): {}", it.chat(), it.cause().toString());
+      } else if (event instanceof ChatEvent.Other it
+          && it.event() instanceof LiveEvent.Interrupted lost) {
+        LoggerFactory.getLogger(ChatClient.class)
+            .warn(
+                "No messages arrive from {}; trying again: {}",
+                client.plain().urls(),
+                lost.reason());
+      }
+    }
+    messages.removeIf(
+        message ->
+            message.own()
+                || message.deletedBy() != null
+                || !(message.content() instanceof Content.Text)
+                || !await(bots(List.of(message.author()))).isEmpty());
+    return messages;
+  }
+
+  @Override
+  public ReadStream<ChatEvent> events() {
+    return events(null);
+  }
+
+  @Override
+  public ReadStream<ChatEvent> events(@Nullable String after) {
+    return chatStream(after, (event, events) -> events);
+  }
+
+  @Override
+  public Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
+    return procedures.call(() -> reader.messages(with, filter));
+  }
+
+  @Override
+  public Future<Optional<ChatMessage>> message(Recipient chat, Hash id) {
+    return procedures.call(() -> reader.find(chat, id));
+  }
+
+  /** A message or a change as this device has it, also one that is hidden. It asks no node. */
+  public Future<Optional<ChatMessage>> knownRecord(Recipient chat, Hash id) {
+    return procedures.call(() -> reader.view().find(chat, id));
+  }
+
+  @Override
+  public Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
+    return conversations(InboxFilter.ALL, limit, after);
+  }
+
+  /** Lists only accepted conversations, or only requests. */
+  public Future<Answer<ConversationPage>> conversations(
+      InboxFilter only, int limit, @Nullable String after) {
+    return procedures.call(
+        () -> {
+          ChatReader.requireLimit(limit);
+          return new Conversations(reader).list(only, limit, after);
+        });
+  }
+
+  /**
+   * Those of the given requests that are not from strangers: dialogs with a fellow member, and
+   * groups and channels to which one has added the user, or that are listed. Fellow members are the
+   * members of the groups, but not channels, that the user has accepted, and the people of the
+   * user's private network. Show these chats with the accepted ones.
+   */
+  public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
+    return procedures.call(() -> new FellowChats(client).among(requests));
+  }
+
+  @Override
+  public Future<Void> fetchAll() {
+    return fetchAll(progress -> {}).mapEmpty();
+  }
+
+  /**
+   * The same with its progress.
+   *
+   * @param progress is called after each page, and must not block
+   */
+  public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
+    return procedures.call(
+        () -> {
+          // The ops that the device hands back may make further messages visible.
+          reader.sync.handBack();
+          await(devices.sync().otherwiseEmpty());
+          return new Backfill(reader, ChatReader.MAX_PAGE, () -> true).fetchAll(progress);
+        });
+  }
+
+  /** How far {@link #fetchAll} has come: what a search has not seen yet. It asks no node. */
+  public Future<FetchProgress> fetched() {
+    return procedures.call(() -> storage.coverage().progress());
+  }
+
+  @Override
+  public Future<ChatPage> search(String words, MessageFilter filter) {
+    return search(words, null, null, filter);
+  }
+
+  @Override
+  public Future<ChatPage> search(
+      String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
+    return procedures.call(
+        () -> {
+          reader.eraseExpired();
+          return reader.view().search(words, chat, author, filter);
+        });
+  }
+
+  @Override
+  public Future<Receipt> markRead(Recipient chat, long position) {
+    return procedures.call(
+        () -> {
+          Receipt receipt = await(client.plain().markRead(chat, position));
+          ChatReader.tryToFetch(
+              () -> {
+                reader.sync.markRead(chat, position);
+                storage.history().markSeen(chat.chat(address()));
+              });
+          return receipt;
+        });
+  }
+
+  @Override
+  public Future<Void> typing(Recipient chat) {
+    return client.plain().typing(chat);
+  }
+
+  @Override
+  public Future<Map<Address, String>> names(Collection<Address> users) {
+    return procedures.call(() -> reader.blocking().withoutHidden(await(client.names(users))));
+  }
+
+  @Override
+  public Future<Recipient> findChat(String name) {
+    return procedures.call(() -> new NameResolver(this).chat(name));
+  }
+
+  @Override
+  public Future<Void> setName(String name) {
+    return client.setName(name);
+  }
+
+  @Override
+  public Future<Void> markAsBot() {
+    return client.markAsBot();
+  }
+
+  @Override
+  public Future<Set<Address>> bots(Collection<Address> users) {
+    return client.bots(users);
+  }
+
+  @Override
+  public Future<Void> setPicture(byte[] file) {
+    return client.setPicture(file);
+  }
+
+  @Override
+  public Future<Optional<byte[]>> picture(Address user) {
+    return procedures.call(
+        () ->
+            reader.blocking().users().contains(user)
+                ? Optional.empty()
+                : await(client.plain().identity(user))
+                    .flatMap(it -> IdentityBlob.parse(it.blob()))
+                    .flatMap(IdentityBlob::picture));
+  }
+
+  @Override
+  public Future<GroupDetails> group(Hash chat) {
+    return procedures.call(
+        () -> {
+          GroupState state =
+              reader.sync.inGroup(new Recipient.Group(chat), () -> await(client.groupState(chat)));
+          return detailsOf(chat, state);
+        });
+  }
+
+  @Override
+  public Future<Optional<GroupDetails>> knownGroup(Hash chat) {
+    return procedures.call(
+        () ->
+            Optional.ofNullable(client.knownGroupState(chat))
+                .filter(state -> state.group() != null)
+                .map(state -> detailsOf(chat, state)));
+  }
+
+  private GroupDetails detailsOf(Hash chat, GroupState state) {
+    return GroupDetailsImpl.of(
+        state, client.knownGroupOps(chat), address(), new Pins(reader, chat));
+  }
+
+  @Override
+  public Future<Receipt> pin(Hash group, Hash id) {
+    return procedures.call(() -> new Pins(reader, group).pin(id));
+  }
+
+  @Override
+  public Future<Receipt> unpin(Hash group, Hash id) {
+    return procedures.call(() -> new Pins(reader, group).unpin(id));
+  }
+
+  @Override
+  public Future<List<ChatMessage>> pinned(Hash group) {
+    return procedures.call(() -> new Pins(reader, group).messages());
+  }
+
+  @Override
+  public Future<JoinLink> invite(Hash group, int uses, Duration lifetime) {
+    return procedures.call(
+        () -> await(links().forGroup(group, new LinkOptions(uses, lifetime))).link());
+  }
+
+  @Override
+  public Future<Optional<Recipient>> join(JoinLink link) {
+    return links().join(link).map(joined -> chatOf(link, joined));
+  }
+
+  private static Optional<Recipient> chatOf(JoinLink link, LinkPreview joined) {
+    if (link.form() == JoinLink.Form.PERSON) {
+      return Optional.of(new Recipient.Peer(Address.of(link.lead().toArray())));
+    }
+    return Optional.ofNullable(joined.group()).map(group -> new Recipient.Group(group.chat()));
+  }
+
+  @Override
+  public Future<Void> revoke(Hash group, JoinLink link) {
+    return procedures.run(
+        () -> {
+          Address key = link.key().address();
+          Link listed =
+              await(links().list(group)).stream()
+                  .filter(one -> one.address().equals(key))
+                  .findFirst()
+                  .orElseThrow(
+                      () ->
+                          new RefusedException(
+                              NOT_FOUND, "the link is not among those that you can revoke"));
+          await(links().revoke(listed));
+        });
+  }
+
+  /**
+   * What a change has done to its group; empty if it has no effect, or if the user is not a member.
+   */
+  public Future<Optional<GroupUpdate>> update(GroupChangeImpl change) {
+    MemberOp op = change.op();
+    return change.standing() == null || change.isOfNetwork()
+        ? Future.succeededFuture(Optional.empty())
+        : procedures.call(
+            () ->
+                GroupUpdate.of(
+                    op, await(client.groupState(op.chat())), client.knownGroupOps(op.chat())));
+  }
+
+  @Override
+  public Future<Void> block(Address user) {
+    return devices().setBlocked(List.of(user), true);
+  }
+
+  @Override
+  public Future<Void> unblock(Address user) {
+    return procedures.run(
+        () -> {
+          List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
+          // The block may be that of an earlier key.
+          keys.removeIf(one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
+          keys.add(user);
+          await(devices.setBlocked(keys, false));
+        });
+  }
+
+  @Override
+  public Future<Set<Address>> blocked() {
+    return procedures.call(() -> reader.blocking().users());
+  }
+
+  @Override
+  public Future<Void> close() {
+    Future<?> settled = client.settleKeys();
+    return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
+        .transform(done -> nodes.saveWrites())
+        .transform(saved -> procedures.start(storage::release))
+        .transform(released -> client.plain().close());
+  }
+
+  ChatStorageImpl storage() {
+    return storage;
+  }
+
+  ChatReader reader() {
+    return reader;
+  }
+
+  ChatWriter writer() {
+    return writer;
+  }
+}

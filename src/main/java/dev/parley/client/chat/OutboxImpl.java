@@ -1,0 +1,239 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.Backoff;
+import dev.parley.client.ClosedException;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.Recipient;
+import dev.parley.client.content.Content;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.files.FileUpload;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Hash;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/** Implements {@link Outbox}, and adds the methods that only Parley itself uses. */
+@NullMarked
+public final class OutboxImpl implements Outbox {
+
+  /** Limits the threads, and the files that are in memory at the same time. */
+  private static final int MAX_CONCURRENT_SENDS = 2;
+
+  private static final Backoff BACKOFF = new Backoff(250, 15_000);
+
+  /** The consecutive failures of a chat, and the cause of the last one. */
+  private record Delay(int failures, Throwable cause) {}
+
+  public record EntryImpl(Hash id, Recipient chat, Content content) implements Outbox.Entry {}
+
+  private final ParleyClientImpl client;
+  private final Listener listener;
+  private final OutboxStore store;
+  private final OutboxSender sender;
+
+  private final Set<Recipient> ready = new LinkedHashSet<>();
+  private final Set<Recipient> sending = new HashSet<>();
+  private final Map<Recipient, Delay> delays = new ConcurrentHashMap<>();
+  private Promise<Void> idle = Promise.promise();
+
+  /**
+   * Creates an outbox whose entries are separate from those of the user's other programs.
+   *
+   * @param resolver returns the content to sign, which may refer to messages that were sent
+   *     meanwhile
+   */
+  public OutboxImpl(
+      ChatClientImpl chat,
+      Listener listener,
+      DeviceStore document,
+      UnaryOperator<Content> resolver) {
+    this.client = chat.encrypted().plain();
+    if (client.isBlocking()) {
+      throw new IllegalArgumentException("an outbox needs a client that runs on Vert.x");
+    }
+    this.listener = listener;
+    this.store = new OutboxStore(chat.storage(), document);
+    this.sender = new OutboxSender(chat, store, listener, resolver);
+  }
+
+  static OutboxImpl create(ChatClient chat, Listener listener) {
+    ChatClientImpl client = (ChatClientImpl) chat;
+    return new OutboxImpl(
+        client, listener, client.storage().document("outbox"), content -> content);
+  }
+
+  @Override
+  public Future<Void> start() {
+    return client
+        .procedures()
+        .run(
+            () -> {
+              store.migrate();
+              store.chats().forEach(this::schedule);
+            });
+  }
+
+  @Override
+  public Future<Entry> add(Recipient chat, Outgoing message) {
+    return client
+        .procedures()
+        .call(
+            () ->
+                enqueue(
+                    chat,
+                    message.content(),
+                    message.files(),
+                    message.isEncrypted(),
+                    OutboxImpl::randomId));
+  }
+
+  @Override
+  public Future<Entry> add(Recipient chat, Content content) {
+    return client
+        .procedures()
+        .call(() -> enqueue(chat, content, List.of(), true, OutboxImpl::randomId));
+  }
+
+  /**
+   * Queues an entry, and blocks until it is stored.
+   *
+   * @param newId is called in the transaction that stores the entry
+   */
+  public Entry enqueue(
+      Recipient chat,
+      Content content,
+      List<FileUpload> files,
+      boolean isEncrypted,
+      Supplier<Hash> newId) {
+    Entry entry = store.add(chat, sender.withKnownTimer(chat, content), files, isEncrypted, newId);
+    Delay delay = delays.get(chat);
+    if (delay == null) {
+      schedule(chat);
+    } else {
+      listener.delayed(entry, delay.cause);
+    }
+    return entry;
+  }
+
+  /**
+   * Stores a job from the gateway's queue of 1.0.0-rc.1, before {@link #start}. It blocks.
+   *
+   * @param journal the job's signed attempt; empty if it has none
+   */
+  public void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
+    store.importEntry(entry, files, journal);
+  }
+
+  private static Hash randomId() {
+    byte[] id = new byte[Hash.LENGTH];
+    SharedRandom.INSTANCE.nextBytes(id);
+    return Hash.of(id);
+  }
+
+  @Override
+  public Future<List<Entry>> entries() {
+    return client
+        .procedures()
+        .call(() -> store.chats().stream().flatMap(chat -> store.entries(chat).stream()).toList());
+  }
+
+  @Override
+  public Future<List<Entry>> cancel(Recipient chat) {
+    return client.procedures().call(() -> sender.cancel(chat));
+  }
+
+  @Override
+  public Future<Void> retry() {
+    synchronized (this) {
+      ready.addAll(delays.keySet());
+      delays.clear();
+      dispatch();
+    }
+    // Another program may have left entries in the meantime.
+    return start();
+  }
+
+  @Override
+  public synchronized Future<Void> flush() {
+    return isIdle() ? Future.succeededFuture() : idle.future();
+  }
+
+  private boolean isIdle() {
+    return delays.keySet().containsAll(sending) && delays.keySet().containsAll(ready);
+  }
+
+  private synchronized void schedule(Recipient chat) {
+    ready.add(chat);
+    dispatch();
+  }
+
+  private void dispatch() {
+    for (Recipient chat : List.copyOf(ready)) {
+      if (sending.size() < MAX_CONCURRENT_SENDS && !sending.contains(chat) && ready.remove(chat)) {
+        sending.add(chat);
+        client
+            .procedures()
+            .spawn(() -> sender.sendFirst(chat))
+            .onComplete(result -> finished(chat, result));
+      }
+    }
+  }
+
+  private void finished(Recipient chat, AsyncResult<Boolean> hadEntry) {
+    // The handlers of flush() must not run under the lock.
+    advance(chat, hadEntry).ifPresent(Promise::complete);
+  }
+
+  /** Starts the next attempts. Returns the promise of {@link #flush} if there are none. */
+  private synchronized Optional<Promise<Void>> advance(
+      Recipient chat, AsyncResult<Boolean> hadEntry) {
+    sending.remove(chat);
+    if (hadEntry.succeeded()) {
+      // An entry that was added during a delay has not been scheduled.
+      boolean wasDelayed = delays.remove(chat) != null;
+      if (wasDelayed || hadEntry.result()) {
+        ready.add(chat);
+      }
+    } else if (hadEntry.cause() instanceof ClosedException) {
+      ready.clear();
+    } else {
+      retryLater(chat, hadEntry.cause());
+    }
+    dispatch();
+    if (!isIdle()) {
+      return Optional.empty();
+    }
+    Promise<Void> reached = idle;
+    idle = Promise.promise();
+    return Optional.of(reached);
+  }
+
+  private void retryLater(Recipient chat, Throwable cause) {
+    Delay earlier = delays.get(chat);
+    int failures = earlier == null ? 0 : earlier.failures;
+    Delay delay = new Delay(failures + 1, cause);
+    delays.put(chat, delay);
+    ready.remove(chat);
+    client
+        .requests()
+        .pause(BACKOFF.jittered(failures, SharedRandom.INSTANCE))
+        .onComplete(
+            paused -> {
+              if (delays.get(chat) == delay) {
+                schedule(chat);
+              }
+            });
+  }
+}
