@@ -66,7 +66,8 @@ public interface ConversationPage {
 
     /** The time of the newest message in Unix milliseconds, 0 if there is none. */
     default long activityMs() {
-      return last() == null ? Hlc.physicalMs(lastHlc()) : last().ts();
+      Preview last = last();
+      return last == null ? Hlc.physicalMs(lastHlc()) : last.ts();
     }
   }
 

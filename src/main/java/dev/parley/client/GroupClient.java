@@ -2,12 +2,14 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.MemberPage.Member;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
+import io.vertx.core.streams.ReadStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +93,9 @@ public interface GroupClient {
    * @param after the {@code next} of the page before, null for the first
    */
   Future<MemberPage> members(Hash chat, int limit, @Nullable String after);
+
+  /** Streams the items of all pages of {@link #members}. Pages are fetched on demand. */
+  ReadStream<Member> allMembers(Hash chat, int pageSize);
 
   /**
    * Recreates a group with the same title, description, picture, timer, history setting, members

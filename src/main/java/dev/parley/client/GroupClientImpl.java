@@ -3,6 +3,8 @@ package dev.parley.client;
 import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.async.PagedStream;
+import dev.parley.client.MemberPage.Member;
 import dev.parley.client.content.Content;
 import dev.parley.client.media.ProfilePicture;
 import dev.parley.crypto.SharedRandom;
@@ -20,6 +22,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import io.vertx.core.streams.ReadStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -302,6 +305,12 @@ public final class GroupClientImpl implements GroupClient {
             "/groups/" + chat + "/members" + SignedRequests.page(limit, after),
             json -> AnswerReader.members(json, chat))
         .onSuccess(page -> learn(chat, page.kind()));
+  }
+
+  @Override
+  public ReadStream<Member> allMembers(Hash chat, int pageSize) {
+    return new PagedStream<>(
+        null, after -> members(chat, pageSize, after), MemberPage::next, MemberPage::members);
   }
 
   /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */

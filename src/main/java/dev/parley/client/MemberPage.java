@@ -7,6 +7,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public interface MemberPage {
 
     /** The user who added the member, or who made the link by which the member came. */
     default Address invitedBy() {
-      return inviter() == null ? addedBy() : inviter();
+      return Objects.requireNonNullElse(inviter(), addedBy());
     }
   }
 

@@ -2,9 +2,11 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -70,12 +72,18 @@ public interface ParleyClient {
   /** Lists messages of a chat, and verifies each of them. */
   Future<MessagePage> messages(Recipient with, MessageFilter filter);
 
+  /** Streams the items of all pages of {@link #messages}. Pages are fetched on demand. */
+  ReadStream<SignedMessage> allMessages(Recipient with, MessageFilter filter);
+
   /**
    * Lists the user's conversations, latest activity first.
    *
    * @param after the {@code next} of the previous page, null for the first
    */
   Future<ConversationPage> conversations(int limit, @Nullable String after);
+
+  /** Streams the items of all pages of {@link #conversations}. Pages are fetched on demand. */
+  ReadStream<Conversation> allConversations(int pageSize);
 
   /**
    * Marks all messages up to {@code hlc} as read. If it is in the future, because a node's clock

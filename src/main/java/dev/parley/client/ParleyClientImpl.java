@@ -2,6 +2,8 @@ package dev.parley.client;
 
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
+import dev.parley.base.async.PagedStream;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
@@ -19,6 +21,7 @@ import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -250,6 +253,15 @@ public final class ParleyClientImpl implements ParleyClient {
     return recordPage(with, filter).map(page -> page);
   }
 
+  @Override
+  public ReadStream<SignedMessage> allMessages(Recipient with, MessageFilter filter) {
+    return new PagedStream<>(
+        filter.after(),
+        after -> messages(with, filter.next(after)),
+        MessagePage::next,
+        MessagePage::messages);
+  }
+
   /** Lists messages of a chat as verified protocol records. */
   public Future<MessagePageImpl> recordPage(Recipient with, MessageFilter filter) {
     Hash chat = with.chat(address());
@@ -262,6 +274,15 @@ public final class ParleyClientImpl implements ParleyClient {
   @Override
   public Future<ConversationPage> conversations(int limit, @Nullable String after) {
     return conversations(InboxFilter.ALL, limit, after);
+  }
+
+  @Override
+  public ReadStream<Conversation> allConversations(int pageSize) {
+    return new PagedStream<>(
+        null,
+        after -> conversations(pageSize, after),
+        ConversationPage::next,
+        ConversationPage::conversations);
   }
 
   /** Lists only accepted conversations, or only requests. */

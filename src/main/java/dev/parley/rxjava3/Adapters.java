@@ -9,10 +9,7 @@ import io.vertx.core.streams.ReadStream;
 import io.vertx.rxjava3.CompletableHelper;
 import io.vertx.rxjava3.FlowableHelper;
 import io.vertx.rxjava3.SingleHelper;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -37,27 +34,5 @@ final class Adapters {
 
   static <T> Flowable<T> flowable(Supplier<ReadStream<T>> open) {
     return Flowable.defer(() -> FlowableHelper.toFlowable(open.get()));
-  }
-
-  /**
-   * The items of all pages. It fetches at most two pages ahead of the one that the subscriber
-   * reads.
-   *
-   * @param first the cursor to begin at; may be null
-   * @param next the cursor of the page after this one, null at the end
-   */
-  static <P, T> Flowable<T> paged(
-      String first,
-      Function<String, Single<P>> fetch,
-      Function<P, String> next,
-      Function<P, List<T>> items) {
-    return Flowable.defer(
-        () -> {
-          AtomicReference<String> cursor = new AtomicReference<>(first);
-          return Single.defer(() -> fetch.apply(cursor.get()))
-              .doOnSuccess(page -> cursor.set(next.apply(page)))
-              .repeatUntil(() -> cursor.get() == null)
-              .concatMapIterable(items::apply, 1);
-        });
   }
 }

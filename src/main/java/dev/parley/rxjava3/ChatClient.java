@@ -3,7 +3,6 @@ package dev.parley.rxjava3;
 import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.flowable;
 import static dev.parley.rxjava3.Adapters.maybe;
-import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
@@ -212,11 +211,7 @@ public final class ChatClient {
 
   /** The messages that people see, of that page and of all pages after it. */
   public Flowable<ChatMessage> allMessages(Recipient with, MessageFilter filter) {
-    return paged(
-        filter.after(),
-        after -> messages(with, filter.next(after)).map(Answer::page),
-        ChatPage::next,
-        ChatPage::messages);
+    return flowable(() -> delegate.allMessages(with, filter));
   }
 
   /** A page of conversations, without hidden ones; {@code after} is null for the first. */
@@ -226,11 +221,7 @@ public final class ChatClient {
 
   /** The conversations of all pages, latest activity first. */
   public Flowable<Conversation> allConversations(int pageSize) {
-    return paged(
-        null,
-        after -> conversations(pageSize, after).map(Answer::page),
-        ConversationPage::next,
-        ConversationPage::conversations);
+    return flowable(() -> delegate.allConversations(pageSize));
   }
 
   /** Fetches all messages of the accepted chats into the storage. */

@@ -1,7 +1,7 @@
 package dev.parley.rxjava3;
 
+import static dev.parley.rxjava3.Adapters.flowable;
 import static dev.parley.rxjava3.Adapters.maybe;
-import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
@@ -92,8 +92,7 @@ public final class GroupClient {
 
   /** The members of all pages, as reported by the node. */
   public Flowable<Member> allMembers(Hash chat, int pageSize) {
-    return paged(
-        null, after -> members(chat, pageSize, after), MemberPage::next, MemberPage::members);
+    return flowable(() -> delegate.allMembers(chat, pageSize));
   }
 
   /** Recreates a group without some members, and with this user as its creator. */

@@ -2,7 +2,6 @@ package dev.parley.rxjava3;
 
 import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.flowable;
-import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
@@ -99,11 +98,7 @@ public final class ParleyClient {
 
   /** The verified messages of that page and of all pages after it. */
   public Flowable<SignedMessage> allMessages(Recipient with, MessageFilter filter) {
-    return paged(
-        filter.after(),
-        after -> messages(with, filter.next(after)),
-        MessagePage::next,
-        MessagePage::messages);
+    return flowable(() -> delegate.allMessages(with, filter));
   }
 
   /** A page of the user's conversations; {@code after} is null for the first. */
@@ -113,11 +108,7 @@ public final class ParleyClient {
 
   /** The conversations of all pages, latest activity first. */
   public Flowable<Conversation> allConversations(int pageSize) {
-    return paged(
-        null,
-        after -> conversations(pageSize, after),
-        ConversationPage::next,
-        ConversationPage::conversations);
+    return flowable(() -> delegate.allConversations(pageSize));
   }
 
   /** Marks all messages up to {@code hlc} as read. */

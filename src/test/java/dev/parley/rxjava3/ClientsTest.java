@@ -4,6 +4,7 @@ import static dev.parley.client.WriteConcern.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.async.PagedStream;
 import dev.parley.client.ApiException;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
@@ -30,6 +31,7 @@ import dev.parley.protocol.SignedMessage;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
+import io.vertx.core.Future;
 import io.vertx.rxjava3.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,11 +155,13 @@ class ClientsTest {
   void pages_are_fetched_only_as_the_subscriber_reads() {
     List<String> fetched = new ArrayList<>();
     Flowable<String> endless =
-        Adapters.paged(
-            "",
-            cursor -> Single.just(cursor).doOnSuccess(fetched::add),
-            page -> page + "x",
-            page -> List.of(page, page));
+        Adapters.flowable(
+            () ->
+                new PagedStream<String, String>(
+                    "",
+                    cursor -> Future.succeededFuture(cursor).onSuccess(fetched::add),
+                    page -> page + "x",
+                    page -> List.of(page, page)));
 
     endless.test(1).assertValueCount(1);
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The RxJava API has everything that the stable API with futures has. */
+/** The RxJava API and the stable API with futures have the same methods. */
 class CoverageTest {
 
   private static final String PACKAGE = CoverageTest.class.getPackageName();
@@ -38,6 +38,18 @@ class CoverageTest {
             .toList();
 
     assertThat(methods(twin).map(CoverageTest::signature)).containsAll(expected);
+  }
+
+  @ParameterizedTest
+  @MethodSource("asynchronousTypes")
+  void no_method_exists_only_in_the_twin(Class<?> type) throws ClassNotFoundException {
+    Class<?> twin = Class.forName(PACKAGE + "." + type.getSimpleName());
+
+    assertThat(
+            methods(twin)
+                .filter(method -> !method.getName().matches("getDelegate|newInstance"))
+                .map(CoverageTest::signature))
+        .isSubsetOf(methods(type).map(method -> withRxTypes(signature(method))).toList());
   }
 
   private static Stream<Method> methods(Class<?> type) {

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ManyJoinsException;
@@ -205,6 +206,9 @@ public interface ChatClient {
    */
   Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter);
 
+  /** Streams the items of all pages of {@link #messages}. Pages are fetched on demand. */
+  ReadStream<ChatMessage> allMessages(Recipient with, MessageFilter filter);
+
   /**
    * One message with its changes, such as the one that a reply quotes. It is looked for in about
    * the latest 20 000 of the chat. Empty if it is not there, is hidden, or has disappeared.
@@ -220,6 +224,9 @@ public interface ChatClient {
    * @param after the {@code next} of the previous page, null for the first
    */
   Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after);
+
+  /** Streams the items of all pages of {@link #conversations}. Pages are fetched on demand. */
+  ReadStream<Conversation> allConversations(int pageSize);
 
   /**
    * Fetches all messages of the accepted chats into the storage, the newest first, and hands back

@@ -4,8 +4,10 @@ import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 
+import dev.parley.base.async.PagedStream;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClientImpl;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvents.GroupChangeImpl;
@@ -380,6 +382,15 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   @Override
+  public ReadStream<ChatMessage> allMessages(Recipient with, MessageFilter filter) {
+    return new PagedStream<>(
+        filter.after(),
+        after -> messages(with, filter.next(after)).map(Answer::page),
+        ChatPage::next,
+        ChatPage::messages);
+  }
+
+  @Override
   public Future<Optional<ChatMessage>> message(Recipient chat, Hash id) {
     return procedures.call(() -> reader.find(chat, id));
   }
@@ -392,6 +403,15 @@ public final class ChatClientImpl implements ChatClient {
   @Override
   public Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
     return conversations(InboxFilter.ALL, limit, after);
+  }
+
+  @Override
+  public ReadStream<Conversation> allConversations(int pageSize) {
+    return new PagedStream<>(
+        null,
+        after -> conversations(pageSize, after).map(Answer::page),
+        ConversationPage::next,
+        ConversationPage::conversations);
   }
 
   /** Lists only accepted conversations, or only requests. */
