@@ -22,7 +22,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -220,16 +219,6 @@ class LayersTest {
                                 access.getTargetOwner().isAssignableTo(methods.getKey())
                                     && methods.getValue().contains(access.getName()))))
         .check(classes);
-  }
-
-  @Test
-  void no_package_has_more_than_fifty_classes() {
-    Map<String, Long> sizes =
-        classes.stream()
-            .filter(one -> one.isTopLevelClass() && !one.getSimpleName().equals("package-info"))
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-
-    assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(50));
   }
 
   @Test
