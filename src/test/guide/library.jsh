@@ -40,8 +40,8 @@ System.out.println(send(alice, bob.address(), "hello, Bob"));
 
 var withAlice = new Recipient.Peer(alice.address());
 var page = bob.messages(withAlice, MessageFilter.latest(50)).await();
-for (Message message : page.messages()) {
-  System.out.println(message.signed().author() + " " + message.text());
+for (SignedMessage message : page.messages()) {
+  System.out.println(message.author() + " " + message.text());
 }
 
 // --- List conversations, and mark them as read ---
@@ -51,7 +51,7 @@ for (var it : conversations) {
   System.out.println(it.chat() + " (" + it.unread() + " unread)");
 }
 
-bob.markRead(withAlice, page.messages().get(0).signed().hlc()).await();
+bob.markRead(withAlice, page.messages().get(0).hlc()).await();
 
 // --- Make a group ---
 

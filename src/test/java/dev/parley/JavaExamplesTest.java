@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.parley.base.Internal;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -290,10 +289,7 @@ public class JavaExamplesTest {
     assertThat(snippets.stream().flatMap(one -> one.getAccessesFromSelf().stream()))
         .filteredOn(access -> access.getTargetOwner().getPackageName().startsWith("dev.parley."))
         .filteredOn(access -> !access.getTargetOwner().getPackageName().endsWith(".direct"))
-        .filteredOn(
-            access ->
-                !StableApi.contains(access.getTargetOwner().reflect())
-                    || access.getTarget().isAnnotatedWith(Internal.class))
+        .filteredOn(access -> !StableApi.contains(access.getTargetOwner().reflect()))
         .extracting(JavaAccess::getDescription)
         .isEmpty();
   }

@@ -1,14 +1,10 @@
 package dev.parley;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,26 +40,13 @@ public final class StableApi {
   public static boolean contains(Class<?> type) {
     Class<?> outer = type.getDeclaringClass();
     return Modifier.isPublic(type.getModifiers())
-        && !type.isAnnotationPresent(Internal.class)
         && (outer == null ? type.isAnnotationPresent(Stable.class) : contains(outer));
   }
 
-  /** Those of the members of a stable type that are stable too. */
-  public static <M extends Member & AnnotatedElement> Stream<M> stable(M[] members) {
+  /** Returns the public members of a stable type, all of which are stable. */
+  public static <M extends Member> Stream<M> stable(M[] members) {
     return Stream.of(members)
-        .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic())
-        .filter(member -> !member.isAnnotationPresent(Internal.class))
-        .filter(member -> !takesInternalComponent(member));
-  }
-
-  /** The canonical constructor of a record is internal if one of the components is. */
-  private static boolean takesInternalComponent(Member member) {
-    RecordComponent[] components = member.getDeclaringClass().getRecordComponents();
-    return member instanceof Constructor<?> constructor
-        && components != null
-        && constructor.getParameterCount() == components.length
-        && Stream.of(components)
-            .anyMatch(one -> one.getAccessor().isAnnotationPresent(Internal.class));
+        .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic());
   }
 
   /** Returns a stable type and its stable nested types. */

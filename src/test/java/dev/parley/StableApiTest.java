@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.parley.base.Internal;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
+import dev.parley.client.content.Content;
+import dev.parley.client.content.Mention;
+import dev.parley.protocol.ReadPosition;
+import io.vertx.core.Deployable;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Type;
@@ -14,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +34,20 @@ class StableApiTest {
       Pattern.compile("(java|io\\.vertx|io\\.reactivex\\.rxjava3)(?!.*\\.(impl|internal)\\.).*");
   private static final Pattern CODE = Pattern.compile("`([\\w.]+)`");
 
+  /** Records that are complete by definition, and so will never gain a component. */
+  private static final Set<Class<?>> COMPLETE_RECORDS =
+      Set.of(
+          Recipient.Peer.class,
+          Recipient.Group.class,
+          Mention.class,
+          ReadPosition.class,
+          Content.Previous.class,
+          Content.Delete.class,
+          Content.Timer.class,
+          Content.Moved.class,
+          Content.Unknown.class,
+          Content.Unreadable.class);
+
   private final List<Class<?>> marked = StableApi.markedTypes();
 
   @Test
@@ -42,6 +61,32 @@ class StableApiTest {
 
     assertThat(marked).isNotEmpty();
     assertThat(leaks).isEmpty();
+  }
+
+  /** A new field would break the callers of a constructor, and the patterns of a record. */
+  @Test
+  void only_complete_records_exceptions_and_verticles_have_public_constructors() {
+    List<Class<?>> constructible =
+        marked.stream()
+            .flatMap(StableApi::withNested)
+            .filter(type -> type.getConstructors().length > 0)
+            .filter(type -> !Throwable.class.isAssignableFrom(type))
+            .filter(type -> !Deployable.class.isAssignableFrom(type))
+            .toList();
+
+    assertThat(constructible).containsExactlyInAnyOrderElementsOf(COMPLETE_RECORDS);
+  }
+
+  @Test
+  void the_table_of_errors_has_every_exception_and_every_reason_for_a_refusal() throws IOException {
+    String errors = Files.readString(PAGE).split("## Errors")[1];
+
+    assertThat(
+            marked.stream()
+                .flatMap(StableApi::withNested)
+                .filter(Throwable.class::isAssignableFrom))
+        .allMatch(type -> errors.contains(type.getSimpleName() + "`"));
+    assertThat(RefusedException.Reason.values()).allMatch(reason -> errors.contains(reason.name()));
   }
 
   /** NullAway checks only the classes with this annotation. */
@@ -67,10 +112,7 @@ class StableApiTest {
   private static Stream<String> signatures(Class<?> type) {
     return Stream.of(
             Stream.ofNullable(type.getGenericSuperclass()).map(Type::getTypeName),
-            // Of this internal interface, a message declares the stable methods itself.
-            Stream.of(type.getGenericInterfaces())
-                .filter(one -> one != SignedRecord.class)
-                .map(Type::getTypeName),
+            Stream.of(type.getGenericInterfaces()).map(Type::getTypeName),
             Stream.ofNullable(type.getPermittedSubclasses())
                 .flatMap(Stream::of)
                 .map(Class::getName),
@@ -101,9 +143,6 @@ class StableApiTest {
     assertThat(chat.getAccessesFromSelf())
         .filteredOn(access -> access.getTargetOwner().getName().startsWith("dev.parley.client."))
         .isNotEmpty()
-        .allMatch(
-            access ->
-                StableApi.contains(access.getTargetOwner().reflect())
-                    && !access.getTarget().isAnnotatedWith(Internal.class));
+        .allMatch(access -> StableApi.contains(access.getTargetOwner().reflect()));
   }
 }

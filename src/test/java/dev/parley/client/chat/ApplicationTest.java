@@ -12,6 +12,7 @@ import dev.parley.client.RefusedException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
+import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.store.ChatStorage;
@@ -20,6 +21,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -137,5 +139,29 @@ class ApplicationTest {
     assertThatThrownBy(() -> await(late.join(link))).hasCauseInstanceOf(LinkRefusedException.class);
     assertThat(await(admin.group(group)).members())
         .containsOnlyKeys(admin.address(), early.address());
+  }
+
+  @Test
+  void refusals_have_a_reason_code() {
+    ChatClient ada = newUser(SigningKey.random());
+    ChatClient ben = newUser(SigningKey.random());
+    write(ada, ben, "hello");
+    Hash id = newest(ben, to(ada)).id();
+    await(ada.groups().create(ChatKind.GROUP, "Crew"));
+    await(ada.groups().create(ChatKind.GROUP, "Crew"));
+
+    assertRefused(ben.edit(to(ada), id, "bye", Markup.NONE), RefusedException.Reason.NOT_ALLOWED);
+    assertRefused(
+        ben.react(to(ada), Hash.of(new byte[Hash.LENGTH]), ""), RefusedException.Reason.NOT_FOUND);
+    assertRefused(ada.findChat("no\nbody"), RefusedException.Reason.NOT_FOUND);
+    assertRefused(ada.findChat("Crew"), RefusedException.Reason.AMBIGUOUS_NAME);
+  }
+
+  private static void assertRefused(Future<?> call, RefusedException.Reason reason) {
+    assertThatThrownBy(() -> await(call))
+        .cause()
+        .hasMessageNotContaining("\n")
+        .isInstanceOfSatisfying(
+            RefusedException.class, refused -> assertThat(refused.reason()).isEqualTo(reason));
   }
 }
