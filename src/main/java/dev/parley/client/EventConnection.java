@@ -1,7 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.netty.NettyContext;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

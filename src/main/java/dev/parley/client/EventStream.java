@@ -2,8 +2,8 @@ package dev.parley.client;
 
 import dev.parley.base.netty.NettyContext;
 import dev.parley.client.LiveEvent.Interrupted;
-import dev.parley.client.LiveEvents.CheckpointImpl;
-import dev.parley.client.LiveEvents.InterruptedImpl;
+import dev.parley.client.LiveEventRecords.CheckpointImpl;
+import dev.parley.client.LiveEventRecords.InterruptedImpl;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package dev.parley.client;
 
-import dev.parley.client.LiveEvents.GroupChangeImpl;
-import dev.parley.client.LiveEvents.NewIdentityImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.NewIdentityImpl;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;

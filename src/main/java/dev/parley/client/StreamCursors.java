@@ -2,9 +2,9 @@ package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.LiveEvent.ReadPosition;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
-import dev.parley.client.LiveEvents.NewIdentityImpl;
-import dev.parley.client.LiveEvents.NewMessageImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.NewIdentityImpl;
+import dev.parley.client.LiveEventRecords.NewMessageImpl;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.parley.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.LiveEvents.ReadPositionImpl;
+import dev.parley.client.LiveEventRecords.ReadPositionImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import java.net.URI;

@@ -6,7 +6,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.chat.Answer;

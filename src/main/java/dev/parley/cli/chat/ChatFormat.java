@@ -9,7 +9,7 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;

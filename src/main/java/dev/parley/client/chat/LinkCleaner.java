@@ -5,7 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;

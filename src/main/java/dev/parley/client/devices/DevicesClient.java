@@ -5,7 +5,7 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvents.NewMessageImpl;
+import dev.parley.client.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;

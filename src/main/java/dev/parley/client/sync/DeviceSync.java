@@ -8,7 +8,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.GroupClientImpl;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEvents.NewMessageImpl;
+import dev.parley.client.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;

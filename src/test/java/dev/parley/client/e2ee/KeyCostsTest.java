@@ -9,7 +9,7 @@ import dev.parley.TestSize;
 import dev.parley.Wait;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.LiveEvents.ReadyImpl;
+import dev.parley.client.LiveEventRecords.ReadyImpl;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;

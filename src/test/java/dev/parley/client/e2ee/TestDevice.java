@@ -5,7 +5,7 @@ import static dev.parley.Wait.await;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.GroupClientImpl;
-import dev.parley.client.LiveEvents.GroupChangeImpl;
+import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;

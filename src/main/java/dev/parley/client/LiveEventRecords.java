@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The records that implement {@link LiveEvent}. Some also carry the verified record. */
 @NullMarked
-public final class LiveEvents {
+public final class LiveEventRecords {
 
-  private LiveEvents() {}
+  private LiveEventRecords() {}
 
   public record NewMessageImpl(
       @Nullable String cursor, Recipient chat, boolean own, Message message)

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The records that implement {@link ChatEvent}. */
 @NullMarked
-final class ChatEvents {
+final class ChatEventRecords {
 
-  private ChatEvents() {}
+  private ChatEventRecords() {}
 
   record ReceivedImpl(@Nullable String cursor, ChatMessage message) implements ChatEvent.Received {}
 
