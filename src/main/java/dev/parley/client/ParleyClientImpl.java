@@ -451,7 +451,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return events(after, event -> Future.succeededFuture(List.of(event)));
   }
 
-  /** The same, with each event replaced by what {@code mapper} makes of it. */
+  /** Streams the events after a cursor, each replaced by what {@code mapper} makes of it. */
   public <T> ReadStream<T> events(@Nullable String after, EventMapper<T> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");

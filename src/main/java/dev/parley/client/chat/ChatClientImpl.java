@@ -440,7 +440,7 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   /**
-   * The same with its progress.
+   * Fetches all messages of the accepted chats, and reports the progress.
    *
    * @param progress is called after each page, and must not block
    */

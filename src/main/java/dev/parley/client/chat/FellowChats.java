@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells chats of fellow members from those of strangers; see {@link ChatClient#fromFellowMembers}.
- * The methods block.
+ * Tells chats of fellow members from those of strangers; see {@link
+ * ChatClientImpl#fromFellowMembers}. The methods block.
  */
 record FellowChats(EncryptedClient client) {
 

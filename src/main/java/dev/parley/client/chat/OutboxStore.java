@@ -122,7 +122,7 @@ final class OutboxStore {
         });
   }
 
-  /** See {@link Outbox#importEntry}. */
+  /** See {@link OutboxImpl#importEntry}. */
   void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
     JsonObject json = toJson(entry.content(), files).put("id", entry.id().toHex()).mergeIn(journal);
     storage.write(() -> append(entry.chat(), json, files));
