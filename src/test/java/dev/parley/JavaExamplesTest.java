@@ -81,8 +81,6 @@ public class JavaExamplesTest {
       import dev.parley.client.store.ChatStorage;
       import dev.parley.libp2p.*;
       import dev.parley.libp2p.pubsub.*;
-      import dev.parley.neighbours.demos.DemosServerOptions;
-      import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
       import dev.parley.neighbours.direct.*;
       import dev.parley.node.*;
       import dev.parley.protocol.*;

@@ -19,7 +19,7 @@ import dev.parley.neighbours.demos.mail.MailOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
 import dev.parley.neighbours.direct.DirectOptions;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.replication.sync.SyncOptions;
 import dev.parley.node.store.db.StoreOptions;
@@ -50,7 +50,7 @@ class OptionsTest {
     Path path = Path.of("data");
     Map<Class<?>, Record> found = new LinkedHashMap<>();
     Stream.of(
-            ParleyOptions.at(path),
+            NodeOptions.at(path),
             DemosServerOptions.NONE
                 .withSignaling(SignalingServerOptions.DEFAULT)
                 .withL2ps(L2psServerOptions.DEFAULT),
@@ -102,7 +102,7 @@ class OptionsTest {
   @Test
   void every_options_record_is_covered_by_this_test() throws Exception {
     Path classes =
-        Path.of(ParleyOptions.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path.of(NodeOptions.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<Class<?>> tried = options().stream().<Class<?>>map(Record::getClass).toList();
     assertThat(tried).containsAll(recordsWithWithers(classes));
   }

@@ -31,7 +31,8 @@ class StableApiTest {
   private static final Path PAGE = Path.of("src/main/resources/docs/reference/java-api.md");
   private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*\\.)+[A-Z][\\w$]*");
   private static final Pattern FOREIGN_API =
-      Pattern.compile("(java|io\\.vertx|io\\.reactivex\\.rxjava3)(?!.*\\.(impl|internal)\\.).*");
+      Pattern.compile(
+          "(java|io\\.micrometer|io\\.vertx|io\\.reactivex\\.rxjava3)(?!.*\\.(impl|internal)\\.).*");
   private static final Pattern CODE = Pattern.compile("`([\\w.]+)`");
 
   /** Records that are complete by definition, and so will never gain a component. */
@@ -51,7 +52,7 @@ class StableApiTest {
   private final List<Class<?>> marked = StableApi.markedTypes();
 
   @Test
-  void stable_signatures_name_only_stable_types_and_those_of_the_jdk_vertx_and_rxjava() {
+  void stable_signatures_name_only_stable_types_and_those_of_public_libraries() {
     List<String> leaks =
         marked.stream()
             .flatMap(StableApi::withNested)

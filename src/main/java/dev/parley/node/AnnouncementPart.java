@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * until the new one works.
  */
 record AnnouncementPart(
-    Vertx vertx, ParleyOptions options, StorePart store, P2pPart p2p, HttpPart http)
+    Vertx vertx, NodeOptions options, StorePart store, P2pPart p2p, HttpPart http)
     implements NodePart {
 
   private static final Logger LOG = LoggerFactory.getLogger(AnnouncementPart.class);

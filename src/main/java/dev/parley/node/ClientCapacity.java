@@ -35,7 +35,7 @@ final class ClientCapacity {
   }
 
   /** The options with as many connections as are possible. */
-  ParleyOptions fit(ParleyOptions options) {
+  NodeOptions fit(NodeOptions options) {
     warnOfHeap(options);
     long wanted = wanted(options);
     long left = Math.max(MIN_CLIENTS, files - reserved(options, files));
@@ -49,7 +49,7 @@ final class ClientCapacity {
     return shared(options, (double) left / wanted);
   }
 
-  private void warnOfHeap(ParleyOptions options) {
+  private void warnOfHeap(NodeOptions options) {
     long needed = HttpLimits.NODE_BYTES;
     if (options.roles().contains(NodeRole.HTTP)) {
       HttpLimits http = options.http().limits();
@@ -66,7 +66,7 @@ final class ClientCapacity {
     }
   }
 
-  private static long wanted(ParleyOptions options) {
+  private static long wanted(NodeOptions options) {
     long http = options.roles().contains(NodeRole.HTTP) ? options.http().limits().connections() : 0;
     if (http > 0 && options.http().https().isOn()) {
       http += options.http().limits().handshakes();
@@ -75,7 +75,7 @@ final class ClientCapacity {
   }
 
   /** The files needed besides client connections, if the process may open {@code limit} files. */
-  private static long reserved(ParleyOptions options, long limit) {
+  private static long reserved(NodeOptions options, long limit) {
     long reserved = RUNTIME_FILES;
     if (options.roles().contains(NodeRole.STORE)) {
       reserved += OpenFiles.ofDatabase(limit);
@@ -89,7 +89,7 @@ final class ClientCapacity {
     return reserved;
   }
 
-  private static ParleyOptions shared(ParleyOptions options, double share) {
+  private static NodeOptions shared(NodeOptions options, double share) {
     HttpLimits http = options.http().limits();
     HttpLimits fewer =
         http.withConnections(part(http.connections(), share), http.connectionsPerIp());

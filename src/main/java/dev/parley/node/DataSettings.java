@@ -122,7 +122,7 @@ public final class DataSettings {
 
   /** The store, with the node's network, retention and reserve of disk space. Blocks. */
   public StoreOptions store() {
-    return ParleyOptions.storeIn(data)
+    return NodeOptions.storeIn(data)
         .withRetention(store.retention())
         .withFiles(store.files())
         .withMinFreeDisk(store.minFreeDiskBytes());

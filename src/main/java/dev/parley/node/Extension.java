@@ -11,8 +11,8 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * The options of optional servers that start and stop with a node, and that the node knows nothing
- * else about. A program passes them to {@link ParleyOptions#withExtensions}; from settings, an
- * {@link ExtensionProvider} creates them. Immutable.
+ * else about. A program passes them to {@link NodeOptions#withExtensions}; from settings, an {@link
+ * ExtensionProvider} creates them. Immutable.
  */
 public interface Extension {
 
@@ -34,7 +34,7 @@ public interface Extension {
    * @param key the node's key
    * @param meters the node's metrics
    */
-  Servers create(Vertx vertx, ParleyOptions options, PrivateKey key, MeterRegistry meters);
+  Servers create(Vertx vertx, NodeOptions options, PrivateKey key, MeterRegistry meters);
 
   /** The servers of an extension in one node. */
   interface Servers {

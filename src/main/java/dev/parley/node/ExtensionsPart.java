@@ -18,12 +18,12 @@ import java.util.TreeMap;
 final class ExtensionsPart implements NodePart {
 
   private final Vertx vertx;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final KeyPart key;
   private final MeterRegistry meters;
   private final List<Servers> all = new ArrayList<>();
 
-  ExtensionsPart(Vertx vertx, ParleyOptions options, KeyPart key, MeterRegistry meters) {
+  ExtensionsPart(Vertx vertx, NodeOptions options, KeyPart key, MeterRegistry meters) {
     this.vertx = vertx;
     this.options = options;
     this.key = key;

@@ -32,7 +32,7 @@ final class HttpPart implements NodePart {
   private static final Logger LOG = LoggerFactory.getLogger(HttpPart.class);
 
   private final Vertx vertx;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final KeyPart key;
   private final StorePart store;
   private final P2pPart p2p;
@@ -49,7 +49,7 @@ final class HttpPart implements NodePart {
 
   HttpPart(
       Vertx vertx,
-      ParleyOptions options,
+      NodeOptions options,
       KeyPart key,
       StorePart store,
       P2pPart p2p,

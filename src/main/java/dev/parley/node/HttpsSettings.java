@@ -82,13 +82,13 @@ final class HttpsSettings {
   }
 
   /** The options with the URL and the contact for push services, unless they are set. */
-  static ParleyOptions followDomain(ParleyOptions options) {
+  static NodeOptions followDomain(NodeOptions options) {
     HttpsOptions https = options.http().https();
     if (!https.isOn()) {
       return options;
     }
     requireNoConflict(options.http());
-    ParleyOptions result = options;
+    NodeOptions result = options;
     // With port 0 the URL is known only when the node listens.
     if (options.membership().url() == null && https.port() != 0) {
       result = result.withUrl(https.url(https.port()));

@@ -23,7 +23,7 @@ public record IgnoredSettings(List<String> names, Set<Access> at, String advice)
   }
 
   /** Marks all that the node itself ignores. Extensions mark their own. */
-  static void mark(Settings settings, ParleyOptions options, boolean inCluster) {
+  static void mark(Settings settings, NodeOptions options, boolean inCluster) {
     byAccess(settings);
     byHttp(settings, options.http());
     if (options.backup().directory() == null) {

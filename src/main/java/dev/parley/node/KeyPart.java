@@ -12,13 +12,13 @@ import io.vertx.core.Vertx;
 final class KeyPart implements NodePart {
 
   private final Vertx vertx;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private boolean hasLostRecords;
   private PrivateKey key;
   private SigningKey signingKey;
   private ThisNode node;
 
-  KeyPart(Vertx vertx, ParleyOptions options) {
+  KeyPart(Vertx vertx, NodeOptions options) {
     this.vertx = vertx;
     this.options = options;
   }

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * @param ignored the settings that may have no effect
  */
 public record NodeConfig(
-    ParleyOptions options,
+    NodeOptions options,
     Optional<ClusterOptions> cluster,
     String logLevel,
     boolean jsonLog,
@@ -135,8 +135,8 @@ public record NodeConfig(
     return VARIABLE + name.replace('.', '_').toUpperCase(Locale.ROOT);
   }
 
-  /** See {@link ParleyOptions#fromJson}. */
-  static ParleyOptions options(JsonObject json) {
+  /** See {@link NodeOptions#fromJson}. */
+  static NodeOptions options(JsonObject json) {
     for (String table : PROCESS_TABLES) {
       if (json.fieldNames().stream().anyMatch(name -> (name + ".").startsWith(table + "."))) {
         throw new InvalidSetting(
@@ -248,7 +248,7 @@ public record NodeConfig(
   }
 
   static NodeConfig read(Settings settings) {
-    ParleyOptions options = options(settings);
+    NodeOptions options = options(settings);
     Optional<ClusterOptions> cluster = ClusterSettings.read(settings);
     if (cluster.isEmpty() && !NodeRole.standAlone(options.roles())) {
       throw settings.wrong("roles", "must contain store unless cluster.enabled is true");
@@ -266,12 +266,12 @@ public record NodeConfig(
     return new NodeConfig(options, cluster, level, json, settings.ignored());
   }
 
-  private static ParleyOptions options(Settings settings) {
+  private static NodeOptions options(Settings settings) {
     REMOVED.forEach(settings::declareRemoved);
     Path data = settings.path("data", Path.of("./data"));
     List<ExtensionProvider> providers = ExtensionProvider.all();
     List<String> roles = roleNames(settings, providers);
-    return new ParleyOptions(
+    return new NodeOptions(
         data,
         keyFile(settings, data),
         ownRoles(roles),
@@ -283,7 +283,8 @@ public record NodeConfig(
         providers.stream().flatMap(one -> one.read(settings, roles).stream()).toList(),
         settings.list("operators", List.of(), Address::parse, "addresses of users"),
         null,
-        InstantSource.system());
+        InstantSource.system(),
+        null);
   }
 
   static Path keyFile(Settings settings, Path data) {
@@ -420,7 +421,7 @@ public record NodeConfig(
   }
 
   static StoreOptions store(Settings settings, Path data) {
-    StoreOptions defaults = StoreOptions.at(ParleyOptions.database(data));
+    StoreOptions defaults = StoreOptions.at(NodeOptions.database(data));
     long given = settings.number("store.cache_mb", 0, 0, 1 << 20);
     if (given > 0 && given < 8) {
       throw settings.wrong("store.cache_mb", "must be 0, or at least 8");

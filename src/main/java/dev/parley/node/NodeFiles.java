@@ -53,7 +53,7 @@ public final class NodeFiles {
    * Whether the database is missing although the node has run before. Logs that, because the
    * operator may have a backup.
    */
-  static boolean hasLostRecords(ParleyOptions options) {
+  static boolean hasLostRecords(NodeOptions options) {
     Path database = options.store().directory();
     boolean hasRecords = Repair.isPossible(database);
     boolean hasRunBefore = Files.exists(options.data().resolve("peers"));
@@ -71,9 +71,9 @@ public final class NodeFiles {
    * process with a new key would be another node, without records. The key must be a secp256k1 key,
    * because records name nodes by such keys.
    */
-  static PrivateKey key(ParleyOptions options) {
+  static PrivateKey key(NodeOptions options) {
     Path file = options.keyFile();
-    boolean lost = !Files.exists(file) && Files.exists(ParleyOptions.database(options.data()));
+    boolean lost = !Files.exists(file) && Files.exists(NodeOptions.database(options.data()));
     try {
       PrivateKey key =
           NodeRole.standAlone(options.roles())

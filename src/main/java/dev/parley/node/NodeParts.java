@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 record NodeParts(
     KeyPart key,
+    MetricsPart metrics,
     StorePart store,
     P2pPart p2p,
     ExtensionsPart extensions,
@@ -22,8 +23,8 @@ record NodeParts(
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeParts.class);
 
-  static NodeParts of(Vertx vertx, ParleyOptions given) {
-    ParleyOptions options =
+  static NodeParts of(Vertx vertx, NodeOptions given) {
+    NodeOptions options =
         new ClientCapacity(OpenFiles.limit(), Runtime.getRuntime().maxMemory(), LOG::warn)
             .fit(HttpsSettings.followDomain(given));
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -33,11 +34,17 @@ record NodeParts(
     ExtensionsPart extensions = new ExtensionsPart(vertx, options, key, meters);
     HttpPart http = new HttpPart(vertx, options, key, store, p2p, extensions, meters);
     return new NodeParts(
-        key, store, p2p, extensions, http, new AnnouncementPart(vertx, options, store, p2p, http));
+        key,
+        new MetricsPart(meters, options.meterRegistry(), key),
+        store,
+        p2p,
+        extensions,
+        http,
+        new AnnouncementPart(vertx, options, store, p2p, http));
   }
 
   /** A node stops in the reverse order: it accepts nothing more before it drains the writer. */
   List<NodePart> inStartOrder() {
-    return List.of(key, store, p2p, extensions, http, announcement);
+    return List.of(key, metrics, store, p2p, extensions, http, announcement);
   }
 }

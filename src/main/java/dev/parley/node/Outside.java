@@ -20,7 +20,7 @@ public final class Outside {
 
   private Outside() {}
 
-  static Exposure exposure(ParleyOptions options) {
+  static Exposure exposure(NodeOptions options) {
     boolean hasPeers = options.roles().contains(NodeRole.P2P);
     String reason = byHttpPort(options);
     if (reason == null && hasPeers) {
@@ -37,7 +37,7 @@ public final class Outside {
   /**
    * The first setting that lets other machines reach the HTTP port, in words; null if none does.
    */
-  public static String byHttpPort(ParleyOptions options) {
+  public static String byHttpPort(NodeOptions options) {
     String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
     if (options.http().https().isOn()) {
       reason = "domain is " + options.http().https().domain();
@@ -53,7 +53,7 @@ public final class Outside {
    * The node cannot see where an application serves its router. That counts as reachable, unless
    * the application asks for a local node, whose router refuses other machines.
    */
-  private static String byHttp(ParleyOptions options) {
+  private static String byHttp(NodeOptions options) {
     HttpOptions http = options.http();
     if (http.trustForwardedFor()) {
       return "http.trust_forwarded_for is on";
@@ -82,7 +82,7 @@ public final class Outside {
    * @param port of the listener; not above 0 if it is not known
    * @param httpsPort the same for the HTTPS listener
    */
-  static URI url(ParleyOptions options, int port, int httpsPort) {
+  static URI url(NodeOptions options, int port, int httpsPort) {
     if (options.membership().url() != null) {
       return options.membership().url();
     }

@@ -17,7 +17,7 @@ import java.util.List;
 final class P2pPart implements NodePart {
 
   private final Vertx vertx;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final KeyPart key;
   private final StorePart store;
   private final Promise<URI> url = Promise.promise();
@@ -25,7 +25,7 @@ final class P2pPart implements NodePart {
   /** Null without the role. */
   private P2pVerticle verticle;
 
-  P2pPart(Vertx vertx, ParleyOptions options, KeyPart key, StorePart store) {
+  P2pPart(Vertx vertx, NodeOptions options, KeyPart key, StorePart store) {
     this.vertx = vertx;
     this.options = options;
     this.key = key;
@@ -38,7 +38,7 @@ final class P2pPart implements NodePart {
       return Future.succeededFuture();
     }
     NodeMembership membership = store.membership();
-    ParleyOptions decided = options.withAccess(membership.access());
+    NodeOptions decided = options.withAccess(membership.access());
     if (membership.access() == Access.LOCAL) {
       decided = decided.withNetwork(options.network().onLoopbackOnly());
     }

@@ -1,25 +1,31 @@
 package dev.parley.node;
 
-import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
+import dev.parley.node.bus.CommittedMessages;
 import dev.parley.node.http.pages.Resources;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.streams.ReadStream;
 import io.vertx.ext.web.Router;
+import java.net.URI;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +42,7 @@ public final class Parley {
   private final NodeParts parts;
   private final Closers closers;
   private final String deployment;
+  private final Set<CommittedStream> streams = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isCloseRequested = new AtomicBoolean();
 
   /** Its future has no context, so what is chained to it goes on when the Vert.x is closed. */
@@ -46,6 +53,12 @@ public final class Parley {
     this.parts = parts;
     this.closers = closers;
     this.deployment = deployment;
+    closers.add(this::endStreams);
+  }
+
+  private Future<?> endStreams() {
+    streams.forEach(CommittedStream::end);
+    return Future.succeededFuture();
   }
 
   /**
@@ -58,7 +71,7 @@ public final class Parley {
   public static Future<Parley> create(Vertx vertx, ParleyOptions options) {
 
     BusCodec.registerAll(vertx.eventBus());
-    NodeParts parts = NodeParts.of(vertx, options);
+    NodeParts parts = NodeParts.of(vertx, (NodeOptions) options);
     Closers closers = new Closers();
     return vertx
         .deployVerticle(new NodeVerticle(parts.inStartOrder(), closers))
@@ -83,16 +96,36 @@ public final class Parley {
     return Instant.parse(RELEASE.get(1));
   }
 
-  /** The id of this node, which clients sign for. */
-  @Internal
+  /** Returns the libp2p peer id of this node, which clients sign their requests for. */
   public NodeId peerId() {
     return parts.key().node().id();
   }
 
-  /** The event bus addresses of the node's verticles. */
-  @Internal
-  public Addresses addresses() {
-    return Addresses.of(peerId());
+  /**
+   * Returns the messages that the node commits from this call on, from its clients and its peers,
+   * in the order of their arrival. The handlers run on the caller's context.
+   *
+   * <p>The stream reads from the database on demand, so it may be paused without a buffer. It skips
+   * messages that were deleted meanwhile, and fails with {@link MissedMessagesException} if it
+   * falls more than a million records behind. It ends with the node; {@code handler(null)} closes
+   * it earlier.
+   *
+   * @throws IllegalStateException if the node is closed
+   */
+  public ReadStream<SignedMessage> committed() {
+    if (closers.isClosing()) {
+      throw new IllegalStateException("the node is closed");
+    }
+    return new CommittedStream(vertx, Addresses.of(peerId()), streams);
+  }
+
+  /**
+   * Returns the event-bus address {@code parley.PEERID.committed}, to which the node publishes
+   * {@link CommittedMessages} after each commit. Unlike {@link #committed}, it has no
+   * back-pressure, and a message is published again if a peer has it with an earlier timestamp.
+   */
+  public String committedAddress() {
+    return Addresses.of(peerId()).committed();
   }
 
   /**
@@ -104,7 +137,7 @@ public final class Parley {
    * number of verticles may call this method, or share one router. After {@link #close} the router
    * answers 503.
    *
-   * @throws IllegalStateException if the node lacks the role {@link NodeRole#HTTP}
+   * @throws IllegalStateException if the node lacks the role {@code http}
    */
   public Router router() {
     return parts.http().router();
@@ -173,10 +206,16 @@ public final class Parley {
     return parts.http().operatorCode();
   }
 
-  /** Where the servers of the extensions listen, by the name of the role; empty after closing. */
-  @Internal
-  public Map<String, Extension.Listener> listeners() {
-    return closers.isClosing() ? Map.of() : parts.extensions().listeners();
+  /**
+   * Returns the URL of each optional server by its role, such as {@code demos-signaling}; empty
+   * after closing.
+   */
+  public Map<String, URI> listeners() {
+    Map<String, URI> urls = new LinkedHashMap<>();
+    if (!closers.isClosing()) {
+      parts.extensions().listeners().forEach((role, at) -> urls.put(role, URI.create(at.url())));
+    }
+    return urls;
   }
 
   /** The addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */

@@ -35,7 +35,7 @@ final class StorePart implements NodePart {
   private static final long PROBE_MS = 2_000;
 
   private final Vertx vertx;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final KeyPart key;
   private NodeMembership membership = NodeMembership.LOCAL;
 
@@ -44,7 +44,7 @@ final class StorePart implements NodePart {
 
   private MembershipVerticle founder;
 
-  StorePart(Vertx vertx, ParleyOptions options, KeyPart key) {
+  StorePart(Vertx vertx, NodeOptions options, KeyPart key) {
     this.vertx = vertx;
     this.options = options;
     this.key = key;

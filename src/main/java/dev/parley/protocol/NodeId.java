@@ -2,9 +2,14 @@ package dev.parley.protocol;
 
 import dev.parley.base.Base58;
 import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
 import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The id of a node: the libp2p peer id of a secp256k1 key, which contains the public key. */
+@Stable
+@NullMarked
 public final class NodeId extends Bytes {
 
   public static final int LENGTH = 39;
@@ -13,7 +18,7 @@ public final class NodeId extends Bytes {
   private static final int KEY_LENGTH = LENGTH - PREFIX.length;
 
   /** Cached, since every record's signing string needs it and Base58 takes microseconds. */
-  private String text;
+  private @Nullable String text;
 
   private NodeId(byte[] value) {
     super(value);

@@ -6,19 +6,20 @@ import static dev.parley.rxjava3.Adapters.flowable;
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.bus.Committed;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedMessage;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.core.SingleEmitter;
-import io.vertx.core.eventbus.EventBus;
 import io.vertx.rxjava3.core.Vertx;
 import io.vertx.rxjava3.ext.web.Router;
+import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,20 +28,16 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Parley {
 
-  /** How many commits wait for a subscriber that is slow. */
-  private static final int WAITING_COMMITS = 1024;
-
-  private final Vertx vertx;
   private final dev.parley.node.Parley delegate;
 
-  private Parley(Vertx vertx, dev.parley.node.Parley delegate) {
-    this.vertx = vertx;
+  private Parley(dev.parley.node.Parley delegate) {
+
     this.delegate = delegate;
   }
 
-  /** Wraps a node that runs in this Vert.x, such as that of a {@code ParleyVerticle}. */
-  public static Parley newInstance(Vertx vertx, dev.parley.node.Parley delegate) {
-    return new Parley(vertx, delegate);
+  /** Wraps a running node, such as that of a {@code ParleyVerticle}. */
+  public static Parley newInstance(dev.parley.node.Parley delegate) {
+    return new Parley(delegate);
   }
 
   /** Starts a node. If the subscription is disposed during the start, the node is closed again. */
@@ -48,7 +45,7 @@ public final class Parley {
     return Single.create(
         emitter ->
             dev.parley.node.Parley.create(vertx.getDelegate(), options)
-                .onSuccess(node -> emitOrClose(new Parley(vertx, node), emitter))
+                .onSuccess(node -> emitOrClose(new Parley(node), emitter))
                 .onFailure(emitter::tryOnError));
   }
 
@@ -66,16 +63,26 @@ public final class Parley {
   }
 
   /**
-   * The messages of all users that the node stores, from the subscription until its disposal. The
-   * node does not wait for a subscriber: one that is too slow gets a {@code
-   * MissingBackpressureException}.
+   * Returns the messages that the node commits from the subscription on, with back-pressure; see
+   * {@link dev.parley.node.Parley#committed}.
    */
-  public Flowable<Message> committed() {
-    EventBus bus = vertx.getDelegate().eventBus();
-    return flowable(() -> bus.<Committed>consumer(delegate.addresses().committed()))
-        .onBackpressureBuffer(WAITING_COMMITS)
-        .concatMapIterable(message -> message.body().records())
-        .ofType(Message.class);
+  public Flowable<SignedMessage> committed() {
+    return flowable(delegate::committed);
+  }
+
+  /** Returns the event-bus address to which the node publishes its commits. */
+  public String committedAddress() {
+    return delegate.committedAddress();
+  }
+
+  /** Returns the libp2p peer id of this node. */
+  public NodeId peerId() {
+    return delegate.peerId();
+  }
+
+  /** Returns the URL of each optional server by its role. */
+  public Map<String, URI> listeners() {
+    return delegate.listeners();
   }
 
   /** A new router with the node's API and pages, to mount on the application's own server. */

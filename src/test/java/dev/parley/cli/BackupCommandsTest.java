@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.WriteConcern;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.store.StoreInspection;
@@ -109,8 +109,8 @@ class BackupCommandsTest {
                   "restore", "--from", backups, "--backup", "1", "--data", restored.toString()))
           .contains("a removed person may be in again");
 
-      assertThat(StoreInspection.of(ParleyOptions.storeIn(restored)).roots())
-          .isEqualTo(StoreInspection.of(ParleyOptions.storeIn(Path.of(data))).roots());
+      assertThat(StoreInspection.of(NodeOptions.storeIn(restored)).roots())
+          .isEqualTo(StoreInspection.of(NodeOptions.storeIn(Path.of(data))).roots());
       assertThat(restored.resolve("root.key")).hasSameBinaryContentAs(Path.of(data, "root.key"));
       assertThat(network.roster(network.start("restored")).members()).hasSize(2);
       assertThat(fails(1, "doctor", "--data", restored.toString())).contains("was restored");

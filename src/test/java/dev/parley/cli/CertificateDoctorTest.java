@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
 import dev.parley.client.e2ee.TestClock;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.certificates.TestCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -88,7 +88,7 @@ class CertificateDoctorTest {
             .put("http", JsonObject.of("port", 0, "instances", 1))
             .put("p2p", JsonObject.of("listen", List.of("/ip4/127.0.0.1/tcp/0")))
             .put("https", https.put("host", "127.0.0.1").put("port", 0).put("redirect_port", 0));
-    return await(Parley.create(vertx, ParleyOptions.fromJson(settings).withClock(clock)));
+    return await(Parley.create(vertx, NodeOptions.fromJson(settings).withClock(clock)));
   }
 
   private void awaitDoctor(String... texts) {

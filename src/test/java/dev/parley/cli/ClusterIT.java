@@ -8,9 +8,9 @@ import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.node.HostPort;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.cluster.TestMember;
 import dev.parley.node.http.HttpOptions;
 import io.vertx.core.Future;
@@ -129,8 +129,8 @@ class ClusterIT {
   }
 
   private URI serveHttp(Vertx vertx) throws Exception {
-    ParleyOptions options =
-        ParleyOptions.at(directory.resolve("survivor"))
+    NodeOptions options =
+        NodeOptions.at(directory.resolve("survivor"))
             .withRoles(Set.of(NodeRole.HTTP))
             .withKeyFile(directory.resolve("node.key"))
             .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1));

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.store.InlineStore;
@@ -31,7 +31,7 @@ final class Exports {
   /** All records, by domain, stamp and key. */
   static List<byte[]> records(Path data) {
     List<byte[]> records = new ArrayList<>();
-    StoreOptions options = StoreOptions.at(ParleyOptions.database(data));
+    StoreOptions options = StoreOptions.at(NodeOptions.database(data));
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       for (Domain domain : Domain.values()) {
         SyncQuery<?> all = new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE);

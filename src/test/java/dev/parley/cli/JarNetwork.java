@@ -7,8 +7,8 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Convergence;
 import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -89,7 +89,7 @@ final class JarNetwork implements AutoCloseable {
     Place place = places.get(index);
     Map<String, String> flags = Map.of("http.port", "0", "data", place.data.toString());
     Path noSettings = Files.writeString(directory.resolve("empty.toml"), "");
-    ParleyOptions options = NodeConfig.load(noSettings, environment(place), flags).options();
+    NodeOptions options = NodeConfig.load(noSettings, environment(place), flags).options();
     InstantSource clock = InstantSource.offset(InstantSource.system(), ahead);
     place.embedded = await(Parley.create(vertx, options.withClock(clock)));
   }

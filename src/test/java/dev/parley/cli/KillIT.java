@@ -7,7 +7,7 @@ import dev.parley.FreePort;
 import dev.parley.TestSize;
 import dev.parley.cli.Ledger.Contents;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupCheck;
@@ -339,7 +339,7 @@ class KillIT {
   }
 
   private Set<String> databaseFiles() {
-    return Set.copyOf(List.of(ParleyOptions.database(data).toFile().list()));
+    return Set.copyOf(List.of(NodeOptions.database(data).toFile().list()));
   }
 
   private void hit(During work, boolean isHit) {

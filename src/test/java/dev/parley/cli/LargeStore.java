@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
 import dev.parley.Copy;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
@@ -142,14 +142,14 @@ record LargeStore(Path data, long records, int firstDay) {
   }
 
   private static StoreOptions options(Path data) {
-    StoreOptions options = StoreOptions.at(ParleyOptions.database(data));
+    StoreOptions options = StoreOptions.at(NodeOptions.database(data));
     return options.withRetention(Duration.ofDays(RETENTION_DAYS));
   }
 
   /** Copies the database as a checkpoint does: tables never change, so they are only linked. */
   void copyTo(Path otherData) throws IOException {
-    Path target = Files.createDirectories(ParleyOptions.database(otherData));
-    try (Stream<Path> files = Files.list(ParleyOptions.database(data))) {
+    Path target = Files.createDirectories(NodeOptions.database(otherData));
+    try (Stream<Path> files = Files.list(NodeOptions.database(data))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path copy = target.resolve(file.getFileName());
         if (file.toString().endsWith(".sst")) {
@@ -163,7 +163,7 @@ record LargeStore(Path data, long records, int firstDay) {
 
   /** The size of the tables and logs in a data directory, also while its node runs. */
   static long bytesIn(Path data) throws IOException {
-    try (Stream<Path> files = Files.list(ParleyOptions.database(data))) {
+    try (Stream<Path> files = Files.list(NodeOptions.database(data))) {
       return files.mapToLong(file -> file.toFile().length()).sum();
     }
   }

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Receipt;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.files.FileCheck;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.store.db.Database;
@@ -148,7 +148,7 @@ final class Ledger {
   Contents read(Path data) throws IOException {
     Contents found = new Contents(new HashSet<>(), new HashSet<>(), new HashSet<>());
     try (Database database =
-            DatabaseDirectory.openSnapshot(ParleyOptions.storeIn(data), Column.LAYOUT);
+            DatabaseDirectory.openSnapshot(NodeOptions.storeIn(data), Column.LAYOUT);
         RocksIterator rows = database.scanOnce(Column.TIMELINE)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
         byte[] row = rows.key();

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.group.ScriptedGroup;
@@ -47,7 +47,7 @@ class PendingReplayAttackIT {
   private static Hash storeFloodedGroup(Path data, Address author) {
     Terms picture = Terms.NONE.with(Term.PICTURE, Bytes.of(new byte[5_100]));
     try (TestStore store =
-        new TestStore(ParleyOptions.database(data), System.currentTimeMillis() - OPS)) {
+        new TestStore(NodeOptions.database(data), System.currentTimeMillis() - OPS)) {
       ScriptedGroup group =
           new ScriptedGroup(store, Records.create(author, 1, ChatKind.GROUP, "", store.nowMs));
       for (int i = 0; i < OPS; i++) {

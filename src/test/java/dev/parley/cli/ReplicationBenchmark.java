@@ -12,7 +12,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.PeerId;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
@@ -316,8 +316,7 @@ final class ReplicationBenchmark {
             .toList();
     Path data = network.data(node);
     try (InlineStore store =
-        Store.open(StoreOptions.at(ParleyOptions.database(data)), InstantSource.system())
-            .inline()) {
+        Store.open(StoreOptions.at(NodeOptions.database(data)), InstantSource.system()).inline()) {
       for (int i = 0; i < count; i += BATCH) {
         int from = i;
         long[] times = random.longs(BATCH, now - overMs, now).toArray();

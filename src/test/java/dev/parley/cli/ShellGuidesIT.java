@@ -219,7 +219,7 @@ class ShellGuidesIT {
 
     assertThat(shell.run(shell.commands("--verify").get(0)))
         .matches("entries=1 removed=0 end=1:\\S+ signatures=\\d+ signers=\\S* problems=0");
-    shell.assertAllBlocksRanBut("DemosServerOptions");
+    shell.assertAllBlocksRanBut("Parley.create");
   }
 
   @Test

@@ -6,8 +6,9 @@ import dev.parley.cli.shell.Logging;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.Flood;
 import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.SyncAnswer;
@@ -48,7 +49,7 @@ final class SteeredNode {
   private SteeredNode(Vertx vertx, Map<String, String> settings, long aheadMs) {
     this.vertx = vertx;
     this.aheadMs = aheadMs;
-    ParleyOptions options =
+    NodeOptions options =
         withPushService(
             NodeConfig.load(null, settings, Map.of()).options(), settings.get("PUSH_SERVICE_PORT"));
     node = Parley.create(vertx, options.withClock(this::now)).await();
@@ -116,7 +117,9 @@ final class SteeredNode {
       case "clock" -> aheadMs = Long.parseLong(words[1]);
       // Nothing expires after a jump of the clock until peers confirm the time.
       case "confirm" ->
-          vertx.eventBus().publish(node.addresses().clocks(), new PeerClocks(1, List.of(0L)));
+          vertx
+              .eventBus()
+              .publish(Addresses.of(node.peerId()).clocks(), new PeerClocks(1, List.of(0L)));
       case "expire" -> Writers.expireNow(vertx);
       case "flood" ->
           Flood.store(vertx, node, Address.parse(words[1]), Long.parseLong(words[2])).await();
@@ -125,7 +128,10 @@ final class SteeredNode {
       case "dial" -> dial(words[1]);
       case "upkeep" -> {
         Query query = new Query.UpkeepOf(Signatures.addressOf(node.peerId()), null);
-        var answer = vertx.eventBus().<ListedGroup.Upkeep>request(node.addresses().reader(), query);
+        var answer =
+            vertx
+                .eventBus()
+                .<ListedGroup.Upkeep>request(Addresses.of(node.peerId()).reader(), query);
         return Integer.toString(answer.await().body().tasks().size());
       }
       case "digest" -> {
@@ -144,7 +150,7 @@ final class SteeredNode {
   }
 
   private void tellPeers(PeerCommand command) {
-    vertx.eventBus().request(node.addresses().peers(), command).await();
+    vertx.eventBus().request(Addresses.of(node.peerId()).peers(), command).await();
   }
 
   /** The roots of the Merkle trees of all domains. */
@@ -152,12 +158,12 @@ final class SteeredNode {
     var answer =
         vertx
             .eventBus()
-            .<SyncAnswer.Roots>request(node.addresses().reader(), new SyncQuery.Roots());
+            .<SyncAnswer.Roots>request(Addresses.of(node.peerId()).reader(), new SyncQuery.Roots());
     return answer.await().body().roots().stream().map(Bytes::toHex).toList().toString();
   }
 
   /** No setting lets a node reach a push service on its own machine, or at another port. */
-  private static ParleyOptions withPushService(ParleyOptions options, String port) {
+  private static NodeOptions withPushService(NodeOptions options, String port) {
     if (port == null) {
       return options;
     }

@@ -41,14 +41,14 @@ class AccessTest {
     this.vertx = vertx;
   }
 
-  private static ParleyOptions settings(Map<String, String> flags) {
+  private static NodeOptions settings(Map<String, String> flags) {
     return NodeConfig.load(null, Map.of(), flags).options();
   }
 
   private Parley start(String access) {
     JsonObject json =
         JsonObject.of("data", data.toString(), "roles", JsonArray.of("store"), "access", access);
-    return await(Parley.create(vertx, ParleyOptions.fromJson(json)));
+    return await(Parley.create(vertx, NodeOptions.fromJson(json)));
   }
 
   private Parley startAndStop(String access) {
@@ -85,7 +85,7 @@ class AccessTest {
 
   @Test
   void an_api_on_another_server_counts_as_reachable_unless_the_application_asks_for_local() {
-    ParleyOptions mounted = settings(Map.of("http.listen", "false"));
+    NodeOptions mounted = settings(Map.of("http.listen", "false"));
 
     assertThat(Outside.exposure(mounted).reason()).isNotNull();
     assertThat(Outside.exposure(mounted.withAccess(Access.LOCAL)).reason()).isNull();
@@ -103,7 +103,7 @@ class AccessTest {
   @Test
   void a_node_on_another_server_tells_commands_its_url() {
     URI url = URI.create("http://127.0.0.1:8080/chat");
-    ParleyOptions options = TestNetwork.options(data).withUrl(url);
+    NodeOptions options = TestNetwork.options(data).withUrl(url);
     await(Parley.create(vertx, options.withHttp(settings(Map.of("http.listen", "false")).http())));
 
     assertThat(UrlFile.read(data)).contains(url);
@@ -138,8 +138,8 @@ class AccessTest {
   @Test
   void a_second_start_does_not_change_the_directory_of_a_running_node() {
     start("auto");
-    ParleyOptions second =
-        ParleyOptions.at(data)
+    NodeOptions second =
+        NodeOptions.at(data)
             .withRoles(Set.of(NodeRole.STORE))
             .withKeyFile(data.resolve("other.key"))
             .withAccess(Access.PRIVATE);

@@ -16,20 +16,20 @@ class ClientCapacityTest {
 
   private final List<String> warnings = new ArrayList<>();
 
-  private static ParleyOptions options(int connections) {
-    ParleyOptions options = ParleyOptions.at(Path.of("data"));
+  private static NodeOptions options(int connections) {
+    NodeOptions options = NodeOptions.at(Path.of("data"));
     HttpLimits limits =
         HttpLimits.defaults().withConnections(connections, 1_000).withMemoryBytes(32 << 20);
     return options.withHttp(options.http().withLimits(limits));
   }
 
-  private ParleyOptions fit(long files, long heap, ParleyOptions options) {
+  private NodeOptions fit(long files, long heap, NodeOptions options) {
     return new ClientCapacity(files, heap, warnings::add).fit(options);
   }
 
   @Test
   void with_enough_resources_the_limits_stay_and_nothing_is_logged() {
-    ParleyOptions options = options(20_000);
+    NodeOptions options = options(20_000);
 
     assertThat(fit(65_536, LARGE_HEAP, options)).isSameAs(options);
     assertThat(warnings).isEmpty();
@@ -37,7 +37,7 @@ class ClientCapacityTest {
 
   @Test
   void a_low_file_limit_reserves_files_for_database_and_peers_and_is_logged() {
-    ParleyOptions fitted = fit(1_024, LARGE_HEAP, options(20_000));
+    NodeOptions fitted = fit(1_024, LARGE_HEAP, options(20_000));
 
     assertThat(fitted.http().limits().connections()).isEqualTo(308);
     assertThat(warnings)
@@ -49,7 +49,7 @@ class ClientCapacityTest {
   @Test
   void servers_of_one_process_share_what_is_left() {
     Extension demos = DemosServerOptions.NONE.withSignaling(SignalingServerOptions.DEFAULT);
-    ParleyOptions fitted = fit(4_096, LARGE_HEAP, options(10_000).withExtensions(List.of(demos)));
+    NodeOptions fitted = fit(4_096, LARGE_HEAP, options(10_000).withExtensions(List.of(demos)));
 
     int http = fitted.http().limits().connections();
     assertThat(http).isEqualTo(fitted.extensions().get(0).connections());

@@ -23,6 +23,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.node.cluster.ClusterOptions;
@@ -90,23 +91,23 @@ class ClusterTest {
     storing = await(clustered(seed, seed));
     serving = await(clustered(FreePort.next(), seed));
     await().until(() -> nodes(serving).size() == 2);
-    ParleyOptions keeper = ParleyOptions.at(directory.resolve("store"));
+    NodeOptions keeper = NodeOptions.at(directory.resolve("store"));
     store = await(Parley.create(storing, keeper.withRoles(Set.of(NodeRole.STORE))));
     front = await(Parley.create(serving, frontOptions(keeper.keyFile())));
   }
 
-  private static ParleyOptions frontOptions(Path key) {
-    return ParleyOptions.at(directory.resolve("front"))
+  private static NodeOptions frontOptions(Path key) {
+    return NodeOptions.at(directory.resolve("front"))
         .withRoles(Set.of(NodeRole.HTTP))
         .withKeyFile(key)
         .withHttp(HttpOptions.defaults().listenOn(LOOPBACK, 0).withInstances(2));
   }
 
-  private static Parley storeOnly(ParleyOptions options) {
+  private static Parley storeOnly(NodeOptions options) {
     return await(Parley.create(storing, options.withRoles(Set.of(NodeRole.STORE))));
   }
 
-  private static Parley frontWhoseStoreHasStopped(ParleyOptions options) {
+  private static Parley frontWhoseStoreHasStopped(NodeOptions options) {
     Parley keeper = await(Parley.create(serving, options.withRoles(Set.of(NodeRole.STORE))));
     Parley alone = await(Parley.create(serving, frontOptions(options.keyFile())));
     await(keeper.close());
@@ -157,14 +158,14 @@ class ClusterTest {
   void a_sibling_confirms_a_write_although_clients_and_peers_are_in_different_processes() {
     Parley sibling = await(Parley.create(storing, open("sibling", store)));
     List<Multiaddr> addresses = sibling.peerAddresses().stream().map(Multiaddr::parse).toList();
-    ParleyOptions options = open("peers", sibling);
+    NodeOptions options = open("peers", sibling);
     Parley peers =
         await(
             Parley.create(
                 storing,
                 options
                     .withRoles(Set.of(NodeRole.P2P))
-                    .withKeyFile(ParleyOptions.at(directory.resolve("store")).keyFile())
+                    .withKeyFile(NodeOptions.at(directory.resolve("store")).keyFile())
                     .withNetwork(Copy.with(options.network(), "bootstrap", addresses))));
     try {
       await()
@@ -178,8 +179,8 @@ class ClusterTest {
   }
 
   /** The options of an open node that lists a sibling. */
-  private static ParleyOptions open(String name, Parley sibling) {
-    ParleyOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
+  private static NodeOptions open(String name, Parley sibling) {
+    NodeOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
     OtherNode listed = new OtherNode("https://chat.example.org", sibling.peerId());
     return options.withHttp(Copy.with(options.http(), "otherNodes", List.of(listed)));
   }
@@ -304,7 +305,7 @@ class ClusterTest {
         serving
             .eventBus()
             .<Committed>consumer(
-                front.addresses().committed(), event -> told.complete(event.body()))
+                Addresses.of(front.peerId()).committed(), event -> told.complete(event.body()))
             .completion());
     Receipt sent = await(carol.send(to(bob), Draft.text("news"), WriteConcern.ACCEPTED));
 
@@ -333,8 +334,8 @@ class ClusterTest {
 
   @Test
   void a_second_store_in_the_cluster_is_refused() {
-    ParleyOptions second =
-        ParleyOptions.at(directory.resolve("second"))
+    NodeOptions second =
+        NodeOptions.at(directory.resolve("second"))
             .withRoles(Set.of(NodeRole.STORE))
             .withKeyFile(directory.resolve("store").resolve("node.key"));
 
@@ -344,10 +345,14 @@ class ClusterTest {
 
   @Test
   void a_write_to_a_store_that_has_died_gets_an_answer_and_stays_unconfirmed() {
-    ParleyOptions dead = ParleyOptions.at(directory.resolve("dead"));
+    NodeOptions dead = NodeOptions.at(directory.resolve("dead"));
     Parley alone = frontWhoseStoreHasStopped(dead);
     // The cluster still lists the address of a killed process, and nothing answers there.
-    await(serving.eventBus().consumer(alone.addresses().writer(), lost -> {}).completion());
+    await(
+        serving
+            .eventBus()
+            .consumer(Addresses.of(alone.peerId()).writer(), lost -> {})
+            .completion());
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
     ParleyClientImpl dave =
         ParleyClientImpl.create(serving, ClientOptions.of(url, SigningKey.random()));
@@ -364,7 +369,7 @@ class ClusterTest {
 
   @Test
   void an_http_process_waits_for_the_store_and_is_private_if_the_store_is() {
-    ParleyOptions club = ParleyOptions.at(directory.resolve("club")).withAccess(Access.PRIVATE);
+    NodeOptions club = NodeOptions.at(directory.resolve("club")).withAccess(Access.PRIVATE);
     await(storeOnly(club).close());
 
     Future<Parley> starting =
@@ -385,8 +390,8 @@ class ClusterTest {
 
   @Test
   void an_http_process_that_others_can_reach_does_not_start_for_a_local_store() {
-    ParleyOptions options = frontOptions(directory.resolve("store").resolve("node.key"));
-    ParleyOptions proxied = options.withHttp(Copy.with(options.http(), "trustForwardedFor", true));
+    NodeOptions options = frontOptions(directory.resolve("store").resolve("node.key"));
+    NodeOptions proxied = options.withHttp(Copy.with(options.http(), "trustForwardedFor", true));
 
     assertThat(catchThrowable(() -> await(Parley.create(serving, proxied))))
         .hasMessageContainingAll("is local", "--private or --open");
@@ -394,7 +399,7 @@ class ClusterTest {
 
   @Test
   void an_http_process_closes_its_port_when_the_store_comes_back_private() {
-    ParleyOptions turning = ParleyOptions.at(directory.resolve("turning"));
+    NodeOptions turning = NodeOptions.at(directory.resolve("turning"));
     Parley door = frontWhoseStoreHasStopped(turning);
 
     Parley keeper = storeOnly(turning.withAccess(Access.PRIVATE));
@@ -405,7 +410,7 @@ class ClusterTest {
 
   @Test
   void an_http_process_without_its_store_reports_unavailable() {
-    ParleyOptions lonely = ParleyOptions.at(directory.resolve("lonely"));
+    NodeOptions lonely = NodeOptions.at(directory.resolve("lonely"));
     Parley alone = frontWhoseStoreHasStopped(lonely);
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
     ParleyClientImpl dave =

@@ -51,7 +51,7 @@ public final class Convergence {
     for (Domain domain : Domain.values()) {
       digests.put(domain, RangeDigest.EMPTY);
     }
-    try (RecordSnapshot snapshot = RecordSnapshot.open(ParleyOptions.storeIn(data))) {
+    try (RecordSnapshot snapshot = RecordSnapshot.open(NodeOptions.storeIn(data))) {
       snapshot.forEach(
           record -> digests.compute(record.domain(), (domain, before) -> add(before, record)));
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.Copy;
 import dev.parley.FreePort;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
 import io.vertx.core.Vertx;
@@ -65,7 +66,8 @@ class DialByUrlTest {
   }
 
   private String ask(Parley node, PeerCommand command) {
-    return await(vertx.eventBus().<String>request(node.addresses().peers(), command)).body();
+    return await(vertx.eventBus().<String>request(Addresses.of(node.peerId()).peers(), command))
+        .body();
   }
 
   @Test
@@ -112,7 +114,7 @@ class DialByUrlTest {
       throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       List<Multiaddr> hangs = List.of(Multiaddr.tcp("127.0.0.1", silent.getLocalPort()));
-      UnaryOperator<ParleyOptions> settings =
+      UnaryOperator<NodeOptions> settings =
           options ->
               options.withNetwork(
                   Copy.with(

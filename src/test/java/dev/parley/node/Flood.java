@@ -2,6 +2,7 @@ package dev.parley.node;
 
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
@@ -36,6 +37,6 @@ public final class Flood {
               .stamped(Hlc.of(ts, i)));
     }
     Submission submission = new Submission(records, Source.REPLICA, false);
-    return vertx.eventBus().request(node.addresses().writer(), submission);
+    return vertx.eventBus().request(Addresses.of(node.peerId()).writer(), submission);
   }
 }

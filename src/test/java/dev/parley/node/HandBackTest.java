@@ -22,6 +22,7 @@ import dev.parley.node.backup.BackupDirectory;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupProgress;
 import dev.parley.node.backup.Restore;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.http.HandedBack;
 import dev.parley.protocol.ChatKind;
@@ -87,7 +88,7 @@ class HandBackTest {
       vertx
           .eventBus()
           .<Committed>consumer(
-              restored.addresses().stamped(),
+              Addresses.of(restored.peerId()).stamped(),
               all -> all.body().records().forEach(record -> gossiped.add(record.key())));
       ada = network.client(restored, adaKey);
       ParleyClientImpl ben = network.client(restored, benKey);

@@ -31,17 +31,17 @@ class HttpsSettingsTest {
 
   @TempDir private Path data;
 
-  private static ParleyOptions read(Map<String, String> flags) {
+  private static NodeOptions read(Map<String, String> flags) {
     return HttpsSettings.followDomain(NodeConfig.load(null, Map.of(), flags).options());
   }
 
   /** Its authority is a closed port of this machine, so it never gets a certificate. */
-  private ParleyOptions withoutCertificate(int port, String access) {
+  private NodeOptions withoutCertificate(int port, String access) {
     JsonObject https = JsonObject.of("host", "127.0.0.1", "port", port, "redirect_port", 0);
     https.put("acme_url", "https://127.0.0.1:1/");
     JsonObject json = JsonObject.of("data", data.toString(), "access", access, "https", https);
     json.put("roles", JsonArray.of("store", "http")).put("http", JsonObject.of("port", 0));
-    return ParleyOptions.fromJson(json).withDomain("localhost");
+    return NodeOptions.fromJson(json).withDomain("localhost");
   }
 
   @ParameterizedTest
@@ -53,7 +53,7 @@ class HttpsSettingsTest {
     "[2001:db8::1], https://[2001:db8::1]"
   })
   void the_url_and_the_contact_follow_from_the_domain(String domain, String url) {
-    ParleyOptions options = read(Map.of("domain", domain));
+    NodeOptions options = read(Map.of("domain", domain));
 
     assertThat(options.membership().url()).hasToString(url);
     assertThat(options.http().push().contact()).isEqualTo(url);
@@ -64,7 +64,7 @@ class HttpsSettingsTest {
   void settings_win_over_what_follows() {
     String url = "https://chat.example.org:8443";
     String contact = "mailto:me@example.org";
-    ParleyOptions set = read(Map.of("domain", NAME, "http.url", url, "http.push_contact", contact));
+    NodeOptions set = read(Map.of("domain", NAME, "http.url", url, "http.push_contact", contact));
 
     assertThat(set.membership().url()).hasToString(url);
     assertThat(set.http().push().contact()).isEqualTo(contact);
@@ -118,7 +118,7 @@ class HttpsSettingsTest {
   @Test
   void a_port_that_is_taken_says_what_to_do(Vertx vertx) throws IOException {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      ParleyOptions options = withoutCertificate(other.getLocalPort(), "open");
+      NodeOptions options = withoutCertificate(other.getLocalPort(), "open");
 
       assertThat(failure(Parley.create(vertx, options)))
           .isInstanceOf(CannotStart.class)

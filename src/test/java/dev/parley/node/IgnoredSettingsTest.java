@@ -119,7 +119,7 @@ class IgnoredSettingsTest {
         .asString()
         .contains("demos.l2ps.ping_after, p2p.shared_networks, store.queue: removed");
     assertThat(config.options().store().queueLimit()).isGreaterThan(1);
-    assertThat(ParleyOptions.fromJson(JsonObject.of("store.queue", 1)).store().queueLimit())
+    assertThat(NodeOptions.fromJson(JsonObject.of("store.queue", 1)).store().queueLimit())
         .isGreaterThan(1);
   }
 }

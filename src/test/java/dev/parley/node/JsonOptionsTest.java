@@ -20,8 +20,8 @@ class JsonOptionsTest {
 
   @Test
   void values_are_read_by_the_names_of_the_settings() {
-    ParleyOptions options =
-        ParleyOptions.fromJson(
+    NodeOptions options =
+        NodeOptions.fromJson(
             JsonObject.of(
                 "data", "chat",
                 "roles", JsonArray.of("store", "http"),
@@ -44,7 +44,7 @@ class JsonOptionsTest {
     json.remove("log");
     json.remove("cluster");
 
-    assertThat(ParleyOptions.fromJson(json))
+    assertThat(NodeOptions.fromJson(json))
         .isEqualTo(NodeConfig.load(file, Map.of(), Map.of()).options());
   }
 
@@ -52,13 +52,13 @@ class JsonOptionsTest {
   void a_comma_does_not_split_an_item_of_a_list() {
     JsonObject json = JsonObject.of("http.cors_origins", JsonArray.of("https://a.example,*"));
 
-    assertThat(ParleyOptions.fromJson(json).http().corsOrigins()).doesNotContain("*");
+    assertThat(NodeOptions.fromJson(json).http().corsOrigins()).doesNotContain("*");
   }
 
   @Test
   void null_means_the_default() {
-    assertThat(ParleyOptions.fromJson(new JsonObject("{\"data\": null, \"http\": null}")))
-        .isEqualTo(ParleyOptions.fromJson(new JsonObject()));
+    assertThat(NodeOptions.fromJson(new JsonObject("{\"data\": null, \"http\": null}")))
+        .isEqualTo(NodeOptions.fromJson(new JsonObject()));
   }
 
   @ParameterizedTest
@@ -79,7 +79,7 @@ class JsonOptionsTest {
           {"cluster.enabled": true}     | cluster (JSON) is not a setting of an embedded node
           """)
   void an_invalid_setting_is_refused_by_its_name(String json, String message) {
-    assertThatThrownBy(() -> ParleyOptions.fromJson(new JsonObject(json)))
+    assertThatThrownBy(() -> NodeOptions.fromJson(new JsonObject(json)))
         .isInstanceOf(InvalidSetting.class)
         .hasMessageStartingWith(message);
   }

@@ -16,6 +16,7 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Submission;
@@ -109,7 +110,7 @@ class NetworkStorageTest {
                   Message.dialog(signed.author(), 0, "x".repeat(60_000), Bytes.EMPTY, signed));
       Submission submission =
           new Submission(List.of(junk.stamped(Hlc.of(ts, i))), Source.REPLICA, false);
-      await(vertx.eventBus().request(network.first().addresses().writer(), submission));
+      await(vertx.eventBus().request(Addresses.of(network.first().peerId()).writer(), submission));
     }
     assertThat(await(admin.storage(50)).strangers()).isGreaterThan(1_200_000);
   }
@@ -125,7 +126,7 @@ class NetworkStorageTest {
             .record(ts, signed -> Message.dialog(signed.author(), 0, "old", Bytes.EMPTY, signed));
     Submission submission =
         new Submission(List.of(old.stamped(Hlc.of(ts, 0))), Source.REPLICA, false);
-    await(vertx.eventBus().request(network.first().addresses().writer(), submission));
+    await(vertx.eventBus().request(Addresses.of(network.first().peerId()).writer(), submission));
 
     Parley second = network.start("second");
 
@@ -169,6 +170,6 @@ class NetworkStorageTest {
   }
 
   private ReaderClient reader(Parley node) {
-    return new ReaderClient(vertx, node.addresses(), 1);
+    return new ReaderClient(vertx, Addresses.of(node.peerId()), 1);
   }
 }

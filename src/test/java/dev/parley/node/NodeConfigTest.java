@@ -95,7 +95,7 @@ class NodeConfigTest {
   @Test
   void the_defaults_are_those_of_an_embedded_node() {
     assertThat(sameClock(load("")).options())
-        .isEqualTo(ParleyOptions.at(Path.of("./data")).withClock(null));
+        .isEqualTo(NodeOptions.at(Path.of("./data")).withClock(null));
   }
 
   @Test
@@ -182,7 +182,7 @@ class NodeConfigTest {
         .isEqualTo(new ClusterOptions("127.0.0.2", 30, 31, members, cluster.secret()));
     assertThat(config.logLevel()).isEqualTo("debug");
     assertThat(config.jsonLog()).isTrue();
-    ParleyOptions options = config.options();
+    NodeOptions options = config.options();
     assertThat(options.data()).isEqualTo(Path.of("/d"));
     assertThat(options.keyFile()).isEqualTo(Path.of("/k"));
     assertThat(options.roles()).isEqualTo(Set.of(NodeRole.HTTP));

@@ -132,7 +132,7 @@ class OldDirectoriesTest {
   private List<String> disagreements() {
     List<String> found = new ArrayList<>();
     Verifier.verify(
-        ParleyOptions.storeIn(data),
+        NodeOptions.storeIn(data),
         new Signatures(Secp256k1.load())::verify,
         (place, problem) -> found.add(place + " " + problem));
     return found;

@@ -18,6 +18,7 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.protocol.Hlc;
@@ -69,19 +70,19 @@ class ParleyTest {
     loops.requireNone();
   }
 
-  private ParleyOptions options(String name) {
-    return ParleyOptions.at(directory.resolve(name)).withHttp(freePort()).withNetwork(LOCAL);
+  private NodeOptions options(String name) {
+    return NodeOptions.at(directory.resolve(name)).withHttp(freePort()).withNetwork(LOCAL);
   }
 
   private static HttpOptions freePort() {
     return HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(2);
   }
 
-  private Parley create(ParleyOptions options) {
+  private Parley create(NodeOptions options) {
     return await(Parley.create(vertx, options));
   }
 
-  private String failure(ParleyOptions options) {
+  private String failure(NodeOptions options) {
     return Wait.failure(Parley.create(vertx, options)).getMessage();
   }
 
@@ -149,7 +150,8 @@ class ParleyTest {
   }
 
   private void assertNothingOf(Parley node) {
-    for (String address : List.of(node.addresses().writer(), node.addresses().reader())) {
+    for (String address :
+        List.of(Addresses.of(node.peerId()).writer(), Addresses.of(node.peerId()).reader())) {
       assertThatThrownBy(() -> await(vertx.eventBus().request(address, "anyone?")))
           .hasMessageContaining("No handlers");
       assertThat(Thread.getAllStackTraces().keySet())
@@ -216,9 +218,9 @@ class ParleyTest {
 
   private static final class Embedder extends AbstractVerticle {
 
-    private final ParleyOptions options;
+    private final NodeOptions options;
 
-    Embedder(ParleyOptions options) {
+    Embedder(NodeOptions options) {
       this.options = options;
     }
 
@@ -323,7 +325,7 @@ class ParleyTest {
 
   @Test
   void without_the_store_a_missing_key_is_not_generated() {
-    ParleyOptions options = options("a").withRoles(Set.of(NodeRole.HTTP));
+    NodeOptions options = options("a").withRoles(Set.of(NodeRole.HTTP));
 
     assertThat(failure(options)).contains("there is no such file").contains("copy of the key");
     assertThat(options.keyFile()).doesNotExist();

@@ -7,6 +7,7 @@ import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.network.NetworkState;
@@ -71,7 +72,7 @@ class PrivatePeersOnTcpTest {
               () ->
                   network
                           .<RosterSummary>ask(
-                              second.addresses().reader(), new Query.CurrentRoster())
+                              Addresses.of(second.peerId()).reader(), new Query.CurrentRoster())
                           .node(address)
                       == null);
       NetworkState state = network.state(network.first());

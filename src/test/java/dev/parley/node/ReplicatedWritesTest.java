@@ -85,7 +85,7 @@ class ReplicatedWritesTest {
     }
   }
 
-  private static UnaryOperator<ParleyOptions> listing(Parley peer) {
+  private static UnaryOperator<NodeOptions> listing(Parley peer) {
     OtherNode other = new OtherNode(TestNetwork.url(peer).toString(), peer.peerId());
     return options ->
         options

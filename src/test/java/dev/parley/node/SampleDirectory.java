@@ -13,6 +13,7 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;
 import dev.parley.neighbours.demos.mail.SampleMail;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.files.SampleFile;
 import dev.parley.node.replication.transfer.NodeFiles;
@@ -158,7 +159,7 @@ final class SampleDirectory {
                         Terms.NONE.with(Term.RESPONSES),
                         signed));
     Submission create = new Submission(List.of(channel), Submission.Source.LOCAL, true);
-    network.ask(network.first().addresses().writer(), create);
+    network.ask(Addresses.of(network.first().peerId()).writer(), create);
   }
 
   private static Receipt send(ParleyClientImpl client, Recipient to, String text) {

@@ -13,6 +13,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLinks;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
@@ -69,13 +70,13 @@ public final class TestNetwork implements AutoCloseable {
 
   private final Vertx vertx;
   private final Path directory;
-  private final UnaryOperator<ParleyOptions> settings;
+  private final UnaryOperator<NodeOptions> settings;
   private final Map<String, Parley> nodes = new LinkedHashMap<>();
   private final List<ParleyClientImpl> clients = new ArrayList<>();
   private SigningKey root;
   private Hash id;
 
-  private TestNetwork(Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
+  private TestNetwork(Vertx vertx, Path directory, UnaryOperator<NodeOptions> settings) {
     this.vertx = vertx;
     this.directory = directory;
     this.settings = settings;
@@ -93,7 +94,7 @@ public final class TestNetwork implements AutoCloseable {
 
   /** The same, with changed options for all nodes. */
   public static TestNetwork found(
-      Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
+      Vertx vertx, Path directory, UnaryOperator<NodeOptions> settings) {
     TestNetwork network = new TestNetwork(vertx, directory, settings);
     network.id = network.start(FIRST, options -> options.withAccess(Access.PRIVATE)).networkId();
     try {
@@ -105,8 +106,8 @@ public final class TestNetwork implements AutoCloseable {
   }
 
   /** The options of a node on free ports of loopback. */
-  public static ParleyOptions options(Path data) {
-    return ParleyOptions.at(data)
+  public static NodeOptions options(Path data) {
+    return NodeOptions.at(data)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
             Copy.with(
@@ -140,7 +141,7 @@ public final class TestNetwork implements AutoCloseable {
     return addNode(name, options -> options);
   }
 
-  public Parley addNode(String name, UnaryOperator<ParleyOptions> change) {
+  public Parley addNode(String name, UnaryOperator<NodeOptions> change) {
     if (id == null) {
       List<Multiaddr> peers =
           nodes.values().stream()
@@ -161,7 +162,7 @@ public final class TestNetwork implements AutoCloseable {
     return start(name, options -> options);
   }
 
-  public Parley start(String name, UnaryOperator<ParleyOptions> change) {
+  public Parley start(String name, UnaryOperator<NodeOptions> change) {
     Parley node = await(Parley.create(vertx, change.apply(settings.apply(options(data(name))))));
     nodes.put(name, node);
     return node;
@@ -182,7 +183,7 @@ public final class TestNetwork implements AutoCloseable {
       String[] parts = setting.split("=", 2);
       json.put(parts[0], parts[1]);
     }
-    return start(name, defaults -> ParleyOptions.fromJson(json));
+    return start(name, defaults -> NodeOptions.fromJson(json));
   }
 
   /** Starts an open node that dials another one at a URL, and waits until both are connected. */
@@ -218,7 +219,9 @@ public final class TestNetwork implements AutoCloseable {
     Map<Domain, RangeDigest> digests = new EnumMap<>(Domain.class);
     for (Domain domain : Domain.values()) {
       SyncAnswer.Digests answer =
-          ask(node.addresses().reader(), new SyncQuery.Digests(domain, List.of(Range.ALL)));
+          ask(
+              Addresses.of(node.peerId()).reader(),
+              new SyncQuery.Digests(domain, List.of(Range.ALL)));
       digests.put(domain, answer.digests().get(0));
     }
     return digests;
@@ -242,12 +245,14 @@ public final class TestNetwork implements AutoCloseable {
                 System.currentTimeMillis(),
                 signed -> Message.dialog(key.address(), 0, "hi", Bytes.EMPTY, signed));
     Outcomes stored =
-        ask(node.addresses().writer(), new Submission(List.of(message), Source.LOCAL, false));
+        ask(
+            Addresses.of(node.peerId()).writer(),
+            new Submission(List.of(message), Source.LOCAL, false));
     assertThat(stored.outcomes().get(0).status()).isEqualTo(Outcome.Status.STORED);
   }
 
   public NetworkState state(Parley node) {
-    return ask(node.addresses().network(), new NetworkQuery());
+    return ask(Addresses.of(node.peerId()).network(), new NetworkQuery());
   }
 
   public <T> T ask(String address, Object query) {
@@ -289,7 +294,7 @@ public final class TestNetwork implements AutoCloseable {
       MemberOp op = sign(type, target, role, terms, prev);
       Submission submission = new Submission(List.of(op), Source.LOCAL, false);
       Outcome outcome =
-          this.<Outcomes>ask(first().addresses().writer(), submission).outcomes().get(0);
+          this.<Outcomes>ask(Addresses.of(first().peerId()).writer(), submission).outcomes().get(0);
       if (outcome.refusal() == null) {
         return op;
       }
@@ -322,7 +327,7 @@ public final class TestNetwork implements AutoCloseable {
   /** The first thousand people of the roster, as a node has it. */
   public MembersPage roster(Parley node) {
     Query query = new Query.Members(root.address(), id, 1_000, null);
-    return ask(node.addresses().reader(), query);
+    return ask(Addresses.of(node.peerId()).reader(), query);
   }
 
   /** Stores messages of made-up keys at a node. It goes around the entrance, as an operator can. */
@@ -332,7 +337,7 @@ public final class TestNetwork implements AutoCloseable {
 
   /** The size of the files of a node's database. */
   public long diskBytes(String name) {
-    File[] files = ParleyOptions.database(data(name)).toFile().listFiles();
+    File[] files = NodeOptions.database(data(name)).toFile().listFiles();
     return Stream.of(files).mapToLong(File::length).sum();
   }
 

@@ -99,7 +99,7 @@ class WebSocketPeersTest {
             vertx,
             directory,
             options -> {
-              ParleyOptions closed = options.withNetwork(options.network().withListen(List.of()));
+              NodeOptions closed = options.withNetwork(options.network().withListen(List.of()));
               return options.data().endsWith("first")
                   ? closed.withHttp(closed.http().listenOn("127.0.0.1", port)).withUrl(url)
                   : closed;

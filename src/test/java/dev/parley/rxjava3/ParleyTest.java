@@ -16,14 +16,12 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.BlockedLoops;
 import dev.parley.node.CannotStart;
 import dev.parley.node.NetworkOptions;
-import dev.parley.node.ParleyOptions;
-import dev.parley.node.bus.Committed;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedMessage;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
-import io.reactivex.rxjava3.exceptions.MissingBackpressureException;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
 import io.vertx.rxjava3.core.Vertx;
 import java.io.IOException;
@@ -47,14 +45,14 @@ class ParleyTest {
 
   private Vertx vertx;
   private BlockedLoops loops;
-  private ParleyOptions options;
+  private NodeOptions options;
 
   @BeforeEach
   void start() {
     vertx = Vertx.vertx(BlockedLoops.options());
     loops = BlockedLoops.watch(vertx.getDelegate());
     options =
-        ParleyOptions.at(directory.resolve("data"))
+        NodeOptions.at(directory.resolve("data"))
             .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0))
             .withNetwork(
                 NetworkOptions.DEFAULT.withListen(
@@ -99,7 +97,7 @@ class ParleyTest {
   @Test
   void sent_messages_appear_in_the_stream() {
     Parley node = Parley.create(vertx, options).blockingGet();
-    TestSubscriber<String> texts = node.committed().map(Message::text).take(3).test();
+    TestSubscriber<String> texts = node.committed().map(SignedMessage::text).take(3).test();
 
     Completable.concatArray(
             send(node, "one").ignoreElement(),
@@ -131,21 +129,6 @@ class ParleyTest {
     await().until(() -> Files.exists(options.data().resolve("url")));
 
     await().until(() -> vertx.deploymentIDs().isEmpty());
-  }
-
-  @Test
-  void a_subscriber_that_is_too_slow_gets_an_error_instead_of_a_gap() {
-    Parley node = Parley.create(vertx, options).blockingGet();
-    TestSubscriber<Message> stalled = node.committed().test(0);
-    TestSubscriber<Message> first = node.committed().take(1).test();
-    send(node, "one").blockingGet();
-    Committed commit = new Committed(List.copyOf(first.awaitCount(1).values()));
-
-    for (int i = 0; i < 2000; i++) {
-      vertx.getDelegate().eventBus().publish(node.getDelegate().addresses().committed(), commit);
-    }
-
-    stalled.awaitDone(30, TimeUnit.SECONDS).assertError(MissingBackpressureException.class);
   }
 
   @Test

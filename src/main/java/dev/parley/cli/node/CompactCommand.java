@@ -6,7 +6,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Progress;
 import dev.parley.node.DataSettings;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Compaction;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.DatabaseDirectory;
@@ -42,7 +42,7 @@ public final class CompactCommand extends Command implements Callable<Integer> {
     if (owner.isPresent()) {
       return owner.get().run(this, Redirect.INHERIT);
     }
-    Path database = ParleyOptions.database(settings.data());
+    Path database = NodeOptions.database(settings.data());
     DatabaseDirectory.requireDatabase(database);
     Progress progress = new Progress(err());
     IntConsumer percent = done -> progress.show(() -> "compacting: " + done + "%");

@@ -6,8 +6,8 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Progress;
 import dev.parley.node.FailureText;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.export.ExportWriter;
 import dev.parley.node.export.FeedWriter;
 import dev.parley.node.store.RecordSnapshot;
@@ -84,7 +84,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
     FeedWriter feed = new FeedWriter(this::print);
     String cursor = after.get();
     if (cursor == null) {
-      try (RecordSnapshot records = open(ParleyOptions.storeIn(operator.directory()))) {
+      try (RecordSnapshot records = open(NodeOptions.storeIn(operator.directory()))) {
         writeAll(records, feed::write);
         cursor = records.cursor();
       }
@@ -101,7 +101,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
     if (to.get() == null && terminal().isAttended()) {
       throw wrongUsage("name a file with --to, or redirect the output");
     }
-    StoreOptions options = ParleyOptions.storeIn(operator.directory());
+    StoreOptions options = NodeOptions.storeIn(operator.directory());
     try (RecordSnapshot records = open(options)) {
       if (to.get() == null) {
         write(records, options, this::print);

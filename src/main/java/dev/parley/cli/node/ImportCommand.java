@@ -12,7 +12,7 @@ import dev.parley.crypto.Signatures;
 import dev.parley.node.DataSettings;
 import dev.parley.node.FailureText;
 import dev.parley.node.NodeFiles;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.export.ExportReader;
@@ -82,7 +82,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
 
   private ImportSummary importInto(DataSettings settings, ExportReader file) throws IOException {
     Path data = settings.data();
-    Path database = ParleyOptions.database(data);
+    Path database = NodeOptions.database(data);
     if (file.network() != null && !Repair.isPossible(database)) {
       adopt(settings, file.network());
     }

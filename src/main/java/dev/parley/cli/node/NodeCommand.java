@@ -10,9 +10,9 @@ import dev.parley.cli.shell.StandardOutput;
 import dev.parley.node.ExtensionProvider;
 import dev.parley.node.HostPort;
 import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.UrlFile;
 import dev.parley.node.cluster.Cluster;
 import io.vertx.core.Future;
@@ -190,7 +190,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   }
 
   /** The browser keeps the key for one origin, so it must be the one that people use. */
-  private static String page(ParleyOptions options, Parley node) {
+  private static String page(NodeOptions options, Parley node) {
     if (options.membership().url() != null) {
       return options.membership().url().toString().replaceFirst("/$", "");
     }
@@ -263,7 +263,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     }
     String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().get(0);
     StringBuilder others = new StringBuilder();
-    node.listeners().forEach((role, at) -> others.append(" " + role + "=" + at.url()));
+    node.listeners().forEach((role, at) -> others.append(" " + role + "=" + at));
     return listening + met + others + " node=" + node.peerId();
   }
 

@@ -4,7 +4,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.DataDirectory;
 import dev.parley.node.ExtensionProvider;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileInspection;
 import dev.parley.node.store.Store;
@@ -39,7 +39,7 @@ public final class RepairCommand extends Command implements Callable<Integer> {
     if (owner.isPresent()) {
       return owner.get().run(this, Redirect.INHERIT);
     }
-    Path records = ParleyOptions.database(data.path());
+    Path records = NodeOptions.database(data.path());
     List<ExtensionProvider> extensions = ExtensionProvider.all();
     if (acceptLoss.get()) {
       Repair.acceptLoss(records);

@@ -9,7 +9,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.files.FileDirectory;
@@ -114,7 +114,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
 
   private void ofData() throws IOException {
     Path data = operator.directory();
-    StoreOptions options = ParleyOptions.storeIn(data);
+    StoreOptions options = NodeOptions.storeIn(data);
     StoreInspection inspection = StoreInspection.of(options);
     FileInspection files = new FileInspection(FileDirectory.in(data));
     Usage usage = files.usage();

@@ -7,7 +7,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileInspection;
 import dev.parley.node.store.Verifier;
@@ -86,7 +86,7 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
             out().println(json.get() ? disagreement(place, problem) : place + " " + problem);
     Verifier.Summary summary =
         Verifier.verify(
-            ParleyOptions.storeIn(data),
+            NodeOptions.storeIn(data),
             record -> !signatures.get() || verifier.verify(record),
             report::accept);
     FileInspection.Summary files =

@@ -6,8 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * All that a device stores for a user, in one SQLite database: keys, settings, chats and messages.
  * Texts, names and secrets are encrypted with the user's key, and what is erased is overwritten.
- * Several clients and several processes may use it at the same time. It needs {@code
- * org.xerial:sqlite-jdbc}.
+ * Several clients and several processes may use it at the same time.
  *
  * <p>A file takes up to a gigabyte, and a storage in memory 64 MB. Above that, the largest chat
  * loses its oldest messages.

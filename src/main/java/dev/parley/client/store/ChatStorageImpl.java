@@ -41,7 +41,6 @@ public final class ChatStorageImpl implements ChatStorage {
   }
 
   public static ChatStorageImpl inMemory() {
-    requireSqlite();
     DeviceDatabase database =
         new DeviceDatabase(null, new RowCipher(SigningKey.random().privateKey()));
     return new ChatStorageImpl(database, MAX_MEMORY_BYTES, keys -> keys);
@@ -59,7 +58,6 @@ public final class ChatStorageImpl implements ChatStorage {
    */
   public static ChatStorageImpl beside(
       Path keyFile, SigningKey key, UnaryOperator<DeviceStore> watchKeys) {
-    requireSqlite();
     DeviceDatabase database =
         new DeviceDatabase(fileBeside(keyFile), new RowCipher(key.privateKey()));
     return new ChatStorageImpl(database, MAX_FILE_BYTES, watchKeys);
@@ -73,15 +71,6 @@ public final class ChatStorageImpl implements ChatStorage {
   public static List<Path> filesBeside(Path keyFile) {
     Path file = fileBeside(keyFile);
     return List.of(file.resolveSibling(file.getFileName() + "-journal"), file);
-  }
-
-  private static void requireSqlite() {
-    try {
-      Class.forName("org.sqlite.JDBC", false, ChatStorage.class.getClassLoader());
-    } catch (ClassNotFoundException e) {
-      throw new IllegalStateException(
-          "a ChatClient needs SQLite: add the dependency org.xerial:sqlite-jdbc", e);
-    }
   }
 
   /** The user's secret, the identities of others, and the keys of chats. */

@@ -7,7 +7,7 @@ import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.Extension;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.store.db.OpenFiles;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Options of the servers for Demos clients. Start from {@link #NONE}, add the servers that shall
- * run, and pass the result to {@link ParleyOptions#withExtensions}.
+ * run, and pass the result to {@link NodeOptions#withExtensions}.
  *
  * @param signaling the signaling server; null if it does not run
  * @param l2ps the L2PS messaging server; null if it does not run
@@ -86,7 +86,7 @@ public record DemosServerOptions(
   }
 
   @Override
-  public Servers create(Vertx vertx, ParleyOptions options, PrivateKey key, MeterRegistry meters) {
+  public Servers create(Vertx vertx, NodeOptions options, PrivateKey key, MeterRegistry meters) {
     return new DemosServers(vertx, this, options, key, meters);
   }
 

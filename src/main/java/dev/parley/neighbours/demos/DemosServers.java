@@ -13,7 +13,7 @@ import dev.parley.neighbours.demos.server.signaling.SignalingVerticle;
 import dev.parley.node.CannotStart;
 import dev.parley.node.Extension;
 import dev.parley.node.Extension.Listener;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Warning;
 import dev.parley.protocol.Bytes;
@@ -32,7 +32,7 @@ final class DemosServers implements Extension.Servers {
 
   private final Vertx vertx;
   private final DemosServerOptions demos;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final PrivateKey key;
   private final NodeId node;
   private final MeterRegistry meters;
@@ -43,7 +43,7 @@ final class DemosServers implements Extension.Servers {
   DemosServers(
       Vertx vertx,
       DemosServerOptions demos,
-      ParleyOptions options,
+      NodeOptions options,
       PrivateKey key,
       MeterRegistry meters) {
     this.vertx = vertx;

@@ -3,8 +3,8 @@ package dev.parley.node.backup;
 import dev.parley.base.DiskSpace;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.store.db.DiskGuard;
 import dev.parley.node.store.db.PinnedFiles;
 import dev.parley.node.store.db.PinnedFiles.Version;
@@ -163,7 +163,7 @@ public record BackupJob(
 
   /** Disks of exactly the same size are taken to be one, which also holds for subvolumes. */
   private long reserveBytes() {
-    long disk = DiskSpace.total(ParleyOptions.database(data));
+    long disk = DiskSpace.total(NodeOptions.database(data));
     return disk == DiskSpace.total(target.path())
         ? DiskGuard.lowFreeBytes(disk, minFreeDiskBytes)
         : 0;
@@ -172,7 +172,7 @@ public record BackupJob(
   /** Copies all but the files of users, and returns their directory; null if there is none. */
   private Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
       throws IOException {
-    Path records = ParleyOptions.database(data);
+    Path records = NodeOptions.database(data);
     Map<String, Path> databases = new DataFiles(data, keyFile, new ArrayList<>()).databases();
     if (!databases.containsKey(records.getFileName().toString())) {
       PinnedFiles.requireWhole(records);

@@ -2,7 +2,7 @@ package dev.parley.node.backup;
 
 import dev.parley.base.Sizes;
 import dev.parley.node.FailureText;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ public final class BackupSchedule {
    * @param isEmpty whether the node still waits for its records. Its backups would then push out
    *     those that have them
    */
-  public BackupSchedule(ParleyOptions node, Warnings warnings, BooleanSupplier isEmpty) {
+  public BackupSchedule(NodeOptions node, Warnings warnings, BooleanSupplier isEmpty) {
     this.isEmpty = isEmpty;
     this.options = node.backup();
     this.warnings = warnings;

@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.network.RootKeyFile;
 import java.io.IOException;
@@ -81,7 +81,7 @@ public record RecoveryNotes(Path data) {
   /** Bind mounts and subvolumes have the name of their device. Memory is no other disk either. */
   private boolean isOnSameDisk(Path folder) {
     try {
-      String disk = Files.getFileStore(ParleyOptions.database(data)).name();
+      String disk = Files.getFileStore(NodeOptions.database(data)).name();
       FileStore other = Files.getFileStore(folder);
       return disk.equals(other.name()) || other.type().matches("tmpfs|ramfs|overlay");
     } catch (IOException unknown) {

@@ -95,6 +95,14 @@ public record Addresses(
     return prefix + "stamped";
   }
 
+  /**
+   * Answers the cursor of the newest arrival. The writer does that, so the cursor precedes every
+   * submission that is sent after the request.
+   */
+  public String newestArrival() {
+    return prefix + "newest-arrival";
+  }
+
   /** Takes the id of a connected peer, and answers the {@code PeerDifferences}. */
   public String comparisons() {
     return prefix + "comparisons";

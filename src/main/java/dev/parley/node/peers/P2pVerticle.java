@@ -12,8 +12,8 @@ import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.net.WebSocketListener;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.RosterWatch;
 import dev.parley.node.bus.Warning;
@@ -63,7 +63,7 @@ public final class P2pVerticle extends VerticleBase {
 
   private static final long SAVE_EQUAL_TIMES_MS = 10 * 60_000;
 
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final PrivateKey key;
   private final Addresses addresses;
   private final NodeMembership membership;
@@ -96,7 +96,7 @@ public final class P2pVerticle extends VerticleBase {
    *     if this process cannot tell
    */
   public P2pVerticle(
-      ParleyOptions options,
+      NodeOptions options,
       PrivateKey key,
       Addresses addresses,
       NodeMembership membership,

@@ -8,7 +8,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.FailureText;
 import dev.parley.node.NetworkOptions;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
@@ -34,17 +34,13 @@ final class PeerCommands {
   private final Vertx vertx;
   private final Host host;
   private final BootstrapPeers bootstrap;
-  private final ParleyOptions options;
+  private final NodeOptions options;
   private final Path file;
   private OperatorPeers peers;
   private boolean saving;
 
   PeerCommands(
-      Vertx vertx,
-      Host host,
-      BootstrapPeers bootstrap,
-      ParleyOptions options,
-      OperatorPeers peers) {
+      Vertx vertx, Host host, BootstrapPeers bootstrap, NodeOptions options, OperatorPeers peers) {
     this.vertx = vertx;
     this.host = host;
 
@@ -58,12 +54,12 @@ final class PeerCommands {
   }
 
   /** The file of the operators' peers. */
-  static Path file(ParleyOptions options) {
+  static Path file(NodeOptions options) {
     return options.data().resolve("peers.operator");
   }
 
   /** The rules of the settings and of the operators. */
-  static ConnectionRules rules(ParleyOptions options, OperatorPeers peers) {
+  static ConnectionRules rules(NodeOptions options, OperatorPeers peers) {
     ConnectionRules rules = options.network().rules();
     return rules.withDeniedPeers(
         Stream.concat(rules.deniedPeers().stream(), peers.blocked().stream()).distinct().toList());

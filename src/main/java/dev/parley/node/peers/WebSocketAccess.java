@@ -5,9 +5,9 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.NetworkOptions;
 import dev.parley.node.NetworkOptions.WebSocketMode;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Outside;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;
@@ -32,7 +32,7 @@ enum WebSocketAccess {
   /** Whoever reaches the port, which other machines can. */
   EXPOSED;
 
-  static WebSocketAccess of(ParleyOptions options, Access access) {
+  static WebSocketAccess of(NodeOptions options, Access access) {
     NetworkOptions network = options.network();
     if (network.webSocket() == WebSocketMode.OFF || !options.roles().contains(NodeRole.HTTP)) {
       return OFF;
@@ -68,7 +68,7 @@ enum WebSocketAccess {
   }
 
   /** The address to announce; null if no peer is accepted, or the settings name no URL. */
-  Multiaddr address(ParleyOptions options) {
+  Multiaddr address(NodeOptions options) {
     URI url = options.membership().url();
     HttpsOptions https = options.http().https();
     if (url == null && https.isOn() && https.port() != 0) {

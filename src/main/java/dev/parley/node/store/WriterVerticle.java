@@ -16,6 +16,7 @@ import dev.parley.node.store.db.WriteQueue;
 import dev.parley.node.store.group.GroupReplayQueue;
 import dev.parley.node.store.purge.PurgeSchedule;
 import dev.parley.node.store.purge.Purger;
+import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
@@ -61,6 +62,7 @@ final class WriterVerticle extends VerticleBase {
 
   private MessageConsumer<Submission> consumer;
   private MessageConsumer<Compaction.Request> compactions;
+  private MessageConsumer<Void> cursors;
   private WriteQueue<Submission> queue;
   private GroupReplayQueue replays;
   private Expiry expiry;
@@ -108,8 +110,16 @@ final class WriterVerticle extends VerticleBase {
         vertx
             .eventBus()
             .consumer(addresses.compaction(), ask -> ask.reply(expiry.answer(ask.body())));
+    cursors =
+        vertx
+            .eventBus()
+            .consumer(
+                addresses.newestArrival(), ask -> ask.reply(ArrivalLog.last(database).cursor()));
     return Future.all(
-        consumer.completion(), compactions.completion(), purges.start(addresses.purged()));
+        consumer.completion(),
+        cursors.completion(),
+        compactions.completion(),
+        purges.start(addresses.purged()));
   }
 
   @Override
@@ -117,6 +127,7 @@ final class WriterVerticle extends VerticleBase {
     return consumer
         .unregister()
         .onComplete(silent -> queue.stop())
+        .eventually(cursors::unregister)
         .eventually(compactions::unregister)
         .eventually(purges::stop)
         .eventually(replays::stop)

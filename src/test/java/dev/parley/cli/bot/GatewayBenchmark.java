@@ -7,7 +7,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -58,7 +58,7 @@ final class GatewayBenchmark {
     System.exit(0);
   }
 
-  private static ParleyOptions withoutRateLimits(ParleyOptions options) {
+  private static NodeOptions withoutRateLimits(NodeOptions options) {
     return options.withHttp(options.http().withRates(RateLimit.OFF, RateLimit.OFF));
   }
 

@@ -9,8 +9,8 @@ import dev.parley.neighbours.demos.DemosServerOptions;
 import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -45,12 +45,12 @@ class DemosCommandTest {
     SignalingServerOptions signaling =
         SignalingServerOptions.DEFAULT.withSockets(
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
-    ParleyOptions options =
-        ParleyOptions.at(directory.resolve("node"))
+    NodeOptions options =
+        NodeOptions.at(directory.resolve("node"))
             .withRoles(Set.of())
             .withExtensions(List.of(DemosServerOptions.NONE.withSignaling(signaling)));
     node = await(Parley.create(vertx, options));
-    server = node.listeners().get("demos-signaling").url();
+    server = node.listeners().get("demos-signaling").toString();
     for (String name : List.of("alice", "bob", "eve")) {
       new Shell().run("demos", "keys", "new", "--keys", seed(name));
     }

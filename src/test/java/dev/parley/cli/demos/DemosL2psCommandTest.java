@@ -11,8 +11,8 @@ import dev.parley.neighbours.demos.DemosServerOptions;
 import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -42,12 +42,12 @@ class DemosL2psCommandTest {
                 new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT)),
             "networks",
             List.of(new L2psServerOptions.Network("net", Set.of())));
-    ParleyOptions options =
-        ParleyOptions.at(directory.resolve("node"))
+    NodeOptions options =
+        NodeOptions.at(directory.resolve("node"))
             .withRoles(Set.of())
             .withExtensions(List.of(DemosServerOptions.NONE.withL2ps(l2ps)));
     node = await(Parley.create(vertx, options));
-    server = node.listeners().get("demos-l2ps").url();
+    server = node.listeners().get("demos-l2ps").toString();
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     HexSecretFile.create(directory.resolve("other"), "0123456789abcdef".repeat(2).getBytes());
   }

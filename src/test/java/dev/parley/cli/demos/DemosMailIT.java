@@ -18,8 +18,8 @@ import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -88,8 +88,8 @@ class DemosMailIT {
             L2psServerOptions.DEFAULT.withSockets(sockets),
             "networks",
             List.of(new L2psServerOptions.Network("net", Set.of())));
-    ParleyOptions options =
-        ParleyOptions.at(directory.resolve("node"))
+    NodeOptions options =
+        NodeOptions.at(directory.resolve("node"))
             .withRoles(Set.of())
             .withExtensions(
                 List.of(
@@ -102,7 +102,7 @@ class DemosMailIT {
   @Test
   void no_queued_message_is_lost_on_the_signaling_server_of_this_node() throws IOException {
     Parley node = node();
-    signaling(node.listeners().get("demos-signaling").url());
+    signaling(node.listeners().get("demos-signaling").toString());
     await(node.close());
   }
 
@@ -116,7 +116,7 @@ class DemosMailIT {
   @Test
   void no_queued_message_is_lost_on_the_l2ps_server_of_this_node() throws IOException {
     Parley node = node();
-    l2ps(node.listeners().get("demos-l2ps").url());
+    l2ps(node.listeners().get("demos-l2ps").toString());
     await(node.close());
   }
 

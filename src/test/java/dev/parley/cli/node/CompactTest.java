@@ -7,8 +7,8 @@ import static dev.parley.cli.node.DataCommands.succeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ExpectedErrors;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
@@ -50,7 +50,7 @@ class CompactTest {
   /** Leaves one message, and the deleted ones in a table. */
   @BeforeEach
   void expireMessages() {
-    StoreOptions options = ParleyOptions.storeIn(data);
+    StoreOptions options = NodeOptions.storeIn(data);
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       store.apply(
           IntStream.range(0, EXPIRED).mapToObj(i -> message(i, 10)).toList(), Source.REPLICA);
@@ -98,7 +98,7 @@ class CompactTest {
 
   @Test
   void a_damaged_table_fails_compact_and_export(@TempDir Path elsewhere) throws IOException {
-    try (Stream<Path> files = Files.list(ParleyOptions.database(data))) {
+    try (Stream<Path> files = Files.list(NodeOptions.database(data))) {
       Path largest = files.max(Comparator.comparing(file -> file.toFile().length())).orElseThrow();
       byte[] bytes = Files.readAllBytes(largest);
       for (int i = 100; i < bytes.length - MESSAGE_BYTES; i += 1_000) {

@@ -16,6 +16,7 @@ import dev.parley.client.content.Drafts;
 import dev.parley.client.content.SendConditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.bus.Query;
 import dev.parley.protocol.Address;
@@ -109,7 +110,10 @@ class DeletedTextsTest {
 
   private String rosterCursor() {
     Query query = new Query.GroupOps(network.root().address(), network.id(), 100, null);
-    return network.<GroupOpsPage>ask(network.first().addresses().reader(), query).cursor().toHex();
+    return network
+        .<GroupOpsPage>ask(Addresses.of(network.first().peerId()).reader(), query)
+        .cursor()
+        .toHex();
   }
 
   private Hash send(Draft draft) {

@@ -16,8 +16,8 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.export.SampleRecords;
@@ -62,7 +62,7 @@ class ExportImportTest {
   }
 
   private static InlineStore open(Path data) {
-    return Store.open(ParleyOptions.storeIn(data), InstantSource.system()).inline();
+    return Store.open(NodeOptions.storeIn(data), InstantSource.system()).inline();
   }
 
   private Path export(Path data) {
@@ -115,7 +115,7 @@ class ExportImportTest {
   void export_fails_if_a_damaged_log_hides_acknowledged_records() throws IOException {
     Path data = directory.resolve("source");
     try (InlineStore store = open(data);
-        var logs = Files.newDirectoryStream(ParleyOptions.database(data), "*.log")) {
+        var logs = Files.newDirectoryStream(NodeOptions.database(data), "*.log")) {
       store.apply(samples.messages(3), Source.REPLICA);
       for (Path log : logs) {
         Files.write(log, new byte[100]);

@@ -3,8 +3,8 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(VertxExtension.class)
 class SplitNetworkIT {
 
-  private static final UnaryOperator<ParleyOptions> FORGETS_PEERS =
+  private static final UnaryOperator<NodeOptions> FORGETS_PEERS =
       options -> options.withNetwork(options.network().withRememberPeers(false));
 
   @TempDir private Path data;

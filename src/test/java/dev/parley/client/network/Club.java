@@ -14,8 +14,8 @@ import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
@@ -42,7 +42,7 @@ public final class Club implements AutoCloseable {
     this(directory, options -> options);
   }
 
-  public Club(Path directory, UnaryOperator<ParleyOptions> change) {
+  public Club(Path directory, UnaryOperator<NodeOptions> change) {
     network =
         TestNetwork.found(vertx, directory, options -> change.apply(options.withClock(clock)));
     connections = ParleyClientImpl.create(vertx, options(network.root()));

@@ -19,6 +19,7 @@ import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -105,7 +106,7 @@ class ListedGroupsClientTest {
   /** Stores a record as if another node had sent it. */
   private void replicate(SignedRecord record) {
     club.network.ask(
-        club.network.first().addresses().writer(),
+        Addresses.of(club.network.first().peerId()).writer(),
         new Submission(List.of(record), Submission.Source.REPLICA, false));
   }
 

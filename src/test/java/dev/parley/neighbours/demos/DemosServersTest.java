@@ -21,9 +21,10 @@ import dev.parley.node.BlockedLoops;
 import dev.parley.node.CannotStart;
 import dev.parley.node.Extension;
 import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Warning;
@@ -73,8 +74,8 @@ class DemosServersTest {
     loops.requireNone();
   }
 
-  private ParleyOptions options(String name, Set<NodeRole> roles) {
-    return ParleyOptions.at(directory.resolve(name))
+  private NodeOptions options(String name, Set<NodeRole> roles) {
+    return NodeOptions.at(directory.resolve(name))
         .withRoles(roles)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
         .withNetwork(
@@ -83,7 +84,7 @@ class DemosServersTest {
   }
 
   private static int signaling(Parley node) {
-    return node.listeners().get("demos-signaling").port();
+    return node.listeners().get("demos-signaling").getPort();
   }
 
   private static String get(int port, String path) throws IOException, InterruptedException {
@@ -96,7 +97,7 @@ class DemosServersTest {
   @Test
   void a_node_reports_the_addresses_and_counts_of_its_demos_servers() throws Exception {
     OperationsListener metrics = new OperationsListener("127.0.0.1", FreePort.next());
-    ParleyOptions options = options("a", NodeRole.DEFAULT);
+    NodeOptions options = options("a", NodeRole.DEFAULT);
     Parley node =
         await(Parley.create(vertx, options.withHttp(options.http().withOperations(metrics))));
 
@@ -136,12 +137,11 @@ class DemosServersTest {
             L2psServerOptions.DEFAULT.withSockets(ANY_PORT),
             "networks",
             List.of(new Network("one", Set.of())));
-    ParleyOptions options =
-        options("a", Set.of()).withExtensions(List.of(SIGNALING.withL2ps(l2ps)));
+    NodeOptions options = options("a", Set.of()).withExtensions(List.of(SIGNALING.withL2ps(l2ps)));
     Parley node = await(Parley.create(vertx, options));
 
     assertThat(node.listeners().keySet()).containsExactly("demos-signaling", "demos-l2ps");
-    try (TestSocket client = TestSocket.connect(node.listeners().get("demos-l2ps").port())) {
+    try (TestSocket client = TestSocket.connect(node.listeners().get("demos-l2ps").getPort())) {
       client.send(DISCOVER);
       assertThat(client.read()).contains("Register before discovering peers");
     }
@@ -150,7 +150,7 @@ class DemosServersTest {
 
   @Test
   void a_loss_of_mail_is_a_warning_of_the_node_until_the_operator_accepts_it() throws IOException {
-    ParleyOptions options = options("a", Set.of(NodeRole.STORE));
+    NodeOptions options = options("a", Set.of(NodeRole.STORE));
     assertThat(warningsAtStart(options)).isEmpty();
 
     Files.writeString(MailOptions.directory(options.data()).resolve("DAMAGE"), "missing 3\n");
@@ -160,16 +160,16 @@ class DemosServersTest {
     assertThat(warningsAtStart(options)).isEmpty();
   }
 
-  private List<Warning.Code> warningsAtStart(ParleyOptions options) {
+  private List<Warning.Code> warningsAtStart(NodeOptions options) {
     Parley node = await(Parley.create(vertx, options));
-    StoreStats stats = await(new ReaderClient(vertx, node.addresses(), 1).stats());
+    StoreStats stats = await(new ReaderClient(vertx, Addresses.of(node.peerId()), 1).stats());
     await(node.close());
     return stats.warnings().stream().map(Warning::code).toList();
   }
 
   @Test
   void the_repair_command_rebuilds_the_mail_too() {
-    ParleyOptions options = options("a", Set.of(NodeRole.STORE));
+    NodeOptions options = options("a", Set.of(NodeRole.STORE));
     await(Parley.create(vertx, options).compose(Parley::close));
 
     Result result = new Shell().run("repair", "--rebuild", "--data", options.data().toString());
@@ -182,7 +182,7 @@ class DemosServersTest {
   void a_failed_start_closes_the_mail() {
     SocketOptions foreign = ANY_PORT.listenOn("192.0.2.1", 0);
     Extension failing = SIGNALING.withSignaling(SIGNALING.signaling().withSockets(foreign));
-    ParleyOptions options = options("a", Set.of());
+    NodeOptions options = options("a", Set.of());
 
     assertThat(failure(Parley.create(vertx, options.withExtensions(List.of(failing)))))
         .isInstanceOf(CannotStart.class)
@@ -192,7 +192,7 @@ class DemosServersTest {
 
   @Test
   void a_node_needs_a_role_or_an_extension() {
-    ParleyOptions nothing = options("a", Set.of()).withExtensions(List.of());
+    NodeOptions nothing = options("a", Set.of()).withExtensions(List.of());
 
     assertThat(failure(Parley.create(vertx, nothing)))
         .hasMessage("roles must name at least one role");
@@ -200,7 +200,7 @@ class DemosServersTest {
 
   @Test
   void a_node_without_the_extension_opens_no_demos_port() {
-    ParleyOptions options = options("a", Set.of(NodeRole.STORE)).withExtensions(List.of());
+    NodeOptions options = options("a", Set.of(NodeRole.STORE)).withExtensions(List.of());
     Parley node = await(Parley.create(vertx, options));
 
     assertThat(node.listeners()).isEmpty();
@@ -221,7 +221,7 @@ class DemosServersTest {
             "demos",
             JsonObject.of("signaling", port));
 
-    assertThatThrownBy(() -> await(Parley.create(vertx, ParleyOptions.fromJson(settings))))
+    assertThatThrownBy(() -> await(Parley.create(vertx, NodeOptions.fromJson(settings))))
         .hasMessageContaining("is taken by another server");
   }
 }

@@ -11,8 +11,8 @@ import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions.Network;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.NodeConfig;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
-import dev.parley.node.ParleyOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -32,14 +32,14 @@ class DemosSettingsTest {
 
   @TempDir private Path directory;
 
-  private ParleyOptions load(String toml) throws IOException {
+  private NodeOptions load(String toml) throws IOException {
     Path file = Files.writeString(directory.resolve("node.toml"), toml);
     return NodeConfig.load(file, Map.of(), Map.of()).options();
   }
 
   @Test
   void every_setting_of_the_signaling_server_is_read() throws IOException {
-    ParleyOptions options =
+    NodeOptions options =
         load(
             """
             roles = ["demos-signaling"]
@@ -69,7 +69,7 @@ class DemosSettingsTest {
   void the_shipped_settings_are_the_defaults_of_embedded_servers() {
     Map<String, String> flags =
         Map.of("roles", "store,demos-l2ps,demos-signaling", "demos.l2ps.networks", "one");
-    ParleyOptions options = NodeConfig.load(NodeConfig.DEFAULT_FILE, Map.of(), flags).options();
+    NodeOptions options = NodeConfig.load(NodeConfig.DEFAULT_FILE, Map.of(), flags).options();
 
     assertThat(options.roles()).containsExactly(NodeRole.STORE);
     assertThat(options.extensions())
@@ -92,7 +92,7 @@ class DemosSettingsTest {
             "demos",
             JsonObject.of("signaling", JsonObject.of("port", 30)));
 
-    assertThat(ParleyOptions.fromJson(json).extensions())
+    assertThat(NodeOptions.fromJson(json).extensions())
         .isNotEmpty()
         .isEqualTo(load("roles = ['demos-signaling']\ndemos.signaling.port = 30").extensions());
   }
@@ -120,7 +120,7 @@ class DemosSettingsTest {
 
   private int signalingPort(Map<String, String> environment) throws IOException {
     Path file = Files.writeString(directory.resolve("node.toml"), "demos.signaling.port = 30");
-    ParleyOptions options =
+    NodeOptions options =
         NodeConfig.load(file, environment, Map.of("roles", "demos-signaling")).options();
     return ((DemosServerOptions) options.extensions().get(0)).signaling().sockets().port();
   }

@@ -3,7 +3,7 @@ package dev.parley.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.store.db.Warnings;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class BackupScheduleTest {
   private Instant now = Instant.parse("2026-03-01T02:00:00Z");
   private SampleNode node;
   private Path target;
-  private ParleyOptions options;
+  private NodeOptions options;
 
   @BeforeEach
   void start() throws IOException {
@@ -35,7 +35,7 @@ class BackupScheduleTest {
     node.writeTable(10);
     target = Files.createDirectory(directory.resolve("backups"));
     options =
-        withMinFree(ParleyOptions.at(node.data), 0)
+        withMinFree(NodeOptions.at(node.data), 0)
             .withBackup(new BackupOptions(target, Duration.ofHours(24), 2))
             .withClock(() -> now);
   }
@@ -45,7 +45,7 @@ class BackupScheduleTest {
     node.close();
   }
 
-  private static ParleyOptions withMinFree(ParleyOptions options, long bytes) {
+  private static NodeOptions withMinFree(NodeOptions options, long bytes) {
     return options.withStore(Copy.with(options.store(), "minFreeDiskBytes", bytes));
   }
 

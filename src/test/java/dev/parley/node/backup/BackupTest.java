@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.backup.BackupJob.Result;
 import dev.parley.node.backup.Manifest.Entry;
 import dev.parley.node.store.Verifier;
@@ -115,7 +115,7 @@ class BackupTest {
       Path restored = restore(backups.get(i));
       assertThat(digests.indexOf(digestOf(restored))).isGreaterThanOrEqualTo(acknowledged.get(i));
       Verifier.Summary verified =
-          Verifier.verify(ParleyOptions.storeIn(restored), record -> true, (place, what) -> {});
+          Verifier.verify(NodeOptions.storeIn(restored), record -> true, (place, what) -> {});
       assertThat(verified.disagreements()).isZero();
     }
   }

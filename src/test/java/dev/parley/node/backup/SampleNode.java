@@ -2,7 +2,7 @@ package dev.parley.node.backup;
 
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.TestStore;
@@ -35,7 +35,7 @@ final class SampleNode implements AutoCloseable {
   SampleNode(Path data) throws IOException {
     this.data = data;
     HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new SecureRandom());
-    store = new TestStore(ParleyOptions.database(data));
+    store = new TestStore(NodeOptions.database(data));
   }
 
   static BackupJob job(Path data, Path target) {
@@ -45,7 +45,7 @@ final class SampleNode implements AutoCloseable {
 
   /** The Merkle root of the messages in a data directory. */
   static Bytes digestOf(Path data) {
-    return StoreInspection.of(StoreOptions.at(ParleyOptions.database(data)))
+    return StoreInspection.of(StoreOptions.at(NodeOptions.database(data)))
         .roots()
         .get(Domain.MESSAGES);
   }

@@ -10,8 +10,8 @@ import dev.parley.client.e2ee.TestClock;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.network.RootKeyFile;
 import io.vertx.core.Vertx;
@@ -74,7 +74,7 @@ final class DomainNode implements AutoCloseable {
             .put("p2p", JsonObject.of("listen", List.of("/ip4/127.0.0.1/tcp/0")))
             .put("https", https)
             .mergeIn(more, true);
-    node = await(Parley.create(vertx, ParleyOptions.fromJson(settings).withClock(clock)));
+    node = await(Parley.create(vertx, NodeOptions.fromJson(settings).withClock(clock)));
   }
 
   /** A new TLS session, checked as a browser checks it. */

@@ -2,8 +2,8 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class DrainingCloseTest {
   @Test
   void closing_vertx_after_a_drain_completes(@TempDir Path data) {
     Vertx vertx = Vertx.vertx();
-    ParleyOptions options =
+    NodeOptions options =
         PoolNodes.inPool(Duration.ofMillis(10), null).apply(TestNetwork.options(data));
     Parley node = PoolNodes.ready(await(Parley.create(vertx, options)));
 

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 
 import dev.parley.Copy;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.pool.PoolOptions;
@@ -27,7 +27,7 @@ final class PoolNodes {
 
   private PoolNodes() {}
 
-  static UnaryOperator<ParleyOptions> inPool(Duration drain, String secret) {
+  static UnaryOperator<NodeOptions> inPool(Duration drain, String secret) {
     return options ->
         options.withHttp(Copy.with(options.http(), "pool", new PoolOptions(drain, secret)));
   }

@@ -16,8 +16,8 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
@@ -100,7 +100,7 @@ class PoolTest {
     awaitPool();
   }
 
-  private ParleyOptions settings(ParleyOptions options) {
+  private NodeOptions settings(NodeOptions options) {
     HttpOptions http = options.http().withPush(Copy.with(service.options(null), "delay", DELAY));
     return inPool(Duration.ZERO, SECRET).apply(options.withHttp(http));
   }

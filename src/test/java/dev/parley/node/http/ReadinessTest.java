@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.InvalidSetting;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.http.TestUser.Reply;
 import io.vertx.core.Future;
@@ -68,7 +68,7 @@ class ReadinessTest {
   void a_short_secret_stops_the_start_and_is_not_shown() {
     JsonObject settings = JsonObject.of("http", JsonObject.of("pool_secret", "swordfish"));
 
-    assertThatThrownBy(() -> ParleyOptions.fromJson(settings))
+    assertThatThrownBy(() -> NodeOptions.fromJson(settings))
         .isInstanceOf(InvalidSetting.class)
         .hasMessageContaining("http.pool_secret")
         .hasMessageNotContaining("swordfish");

@@ -6,7 +6,7 @@ import dev.parley.FreePort;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.interop.JsOptions;
 import dev.parley.libp2p.interop.JsStack;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.certificates.TestCertificate;
 import dev.parley.node.interop.JsNode.Session;
 import dev.parley.protocol.Domain;
@@ -48,7 +48,7 @@ class ForeignWebSocketIT {
             .put("https.key", key.toString())
             .put("p2p.listen", List.of());
     JsOptions js = JsOptions.of(JsStack.JS3).withWebSockets(tls.certificate());
-    try (JavaNode node = JavaNode.start(ParleyOptions.fromJson(settings));
+    try (JavaNode node = JavaNode.start(NodeOptions.fromJson(settings));
         JsNode foreigner = JsNode.join(js)) {
       // Together they need several frames in each direction. The texts differ, or two messages of
       // the same millisecond would be one.

@@ -10,8 +10,9 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.BlockedLoops;
 import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission;
@@ -60,14 +61,14 @@ final class JavaNode implements AutoCloseable {
   static JavaNode start(Path directory) {
     NetworkOptions local =
         NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
-    ParleyOptions options =
-        ParleyOptions.at(directory)
+    NodeOptions options =
+        NodeOptions.at(directory)
             .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
             .withNetwork(local);
     return start(options);
   }
 
-  static JavaNode start(ParleyOptions options) {
+  static JavaNode start(NodeOptions options) {
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops loops = BlockedLoops.watch(vertx);
     return new JavaNode(vertx, loops, await(Parley.create(vertx, options)));
@@ -104,7 +105,7 @@ final class JavaNode implements AutoCloseable {
   void hold(List<SignedRecord> records) {
     Submission submission = new Submission(records, Source.REPLICA, false);
     Future<Message<Outcomes>> stored =
-        vertx.eventBus().request(parley.addresses().writer(), submission);
+        vertx.eventBus().request(Addresses.of(parley.peerId()).writer(), submission);
     await(stored);
   }
 
@@ -122,13 +123,15 @@ final class JavaNode implements AutoCloseable {
   int askMesh(Domain domain, String key) {
     Hash hash = Hash.of(HexFormat.of().parseHex(key));
     Future<Message<Outcomes>> answer =
-        vertx.eventBus().request(parley.addresses().mesh(), new MeshQuery(domain, List.of(hash)));
+        vertx
+            .eventBus()
+            .request(Addresses.of(parley.peerId()).mesh(), new MeshQuery(domain, List.of(hash)));
     return await(answer).body().outcomes().size();
   }
 
   NetworkState network() {
     Future<Message<NetworkState>> answer =
-        vertx.eventBus().request(parley.addresses().network(), new NetworkQuery());
+        vertx.eventBus().request(Addresses.of(parley.peerId()).network(), new NetworkQuery());
     return await(answer).body();
   }
 
@@ -147,7 +150,8 @@ final class JavaNode implements AutoCloseable {
   }
 
   private <T> T ask(Query query) {
-    Future<Message<T>> answer = vertx.eventBus().request(parley.addresses().reader(), query);
+    Future<Message<T>> answer =
+        vertx.eventBus().request(Addresses.of(parley.peerId()).reader(), query);
     return await(answer).body();
   }
 

@@ -7,6 +7,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.NodeRole;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
@@ -108,7 +109,9 @@ class EndedLinksTest {
             alone.discovery(),
             NetworkState.Files.NONE,
             NetworkState.Received.NONE);
-    vertx.eventBus().consumer(network.first().addresses().network(), ask -> ask.reply(behind));
+    vertx
+        .eventBus()
+        .consumer(Addresses.of(network.first().peerId()).network(), ask -> ask.reply(behind));
 
     assertThat(linksAfter(Duration.ofHours(2))).contains(used);
   }

@@ -11,6 +11,7 @@ import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.MembersPage.Member;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.protocol.Access;
@@ -65,7 +66,7 @@ class FoundingTest {
   }
 
   private ReaderClient reader() {
-    return new ReaderClient(vertx, network.first().addresses(), 10);
+    return new ReaderClient(vertx, Addresses.of(network.first().peerId()), 10);
   }
 
   private List<Address> admins() {

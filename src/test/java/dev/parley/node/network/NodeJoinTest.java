@@ -12,6 +12,7 @@ import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.network.NetworkFile.Stage;
 import dev.parley.protocol.Bytes;
@@ -73,7 +74,7 @@ class NodeJoinTest {
   void a_node_joins_and_remembers_the_network_and_its_introducer() {
     Parley second = network.addNode("second");
 
-    ReaderClient first = new ReaderClient(vertx, network.first().addresses(), 1);
+    ReaderClient first = new ReaderClient(vertx, Addresses.of(network.first().peerId()), 1);
     assertThat(await(first.roster()).node(Signatures.addressOf(second.peerId()))).isNotNull();
     assertThat(second.firstLink()).isNull();
     assertThat(NetworkFile.read(network.data("second")).membership().introducers())

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
 import dev.parley.node.http.HttpOptions;
@@ -47,8 +48,8 @@ class OwnNetworkDialAttackTest {
   void a_public_node_does_not_dial_addresses_in_its_private_network(String address, Vertx vertx) {
     NetworkOptions network =
         NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
-    ParleyOptions options =
-        ParleyOptions.at(directory)
+    NodeOptions options =
+        NodeOptions.at(directory)
             .withAccess(Access.OPEN)
             .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
             .withHttp(HttpOptions.defaults().listenOn("0.0.0.0", 3000))
@@ -57,7 +58,8 @@ class OwnNetworkDialAttackTest {
     Future<?> answer =
         vertx
             .eventBus()
-            .request(node.addresses().peers(), new PeerCommand.AddBootstrap(address + PEER));
+            .request(
+                Addresses.of(node.peerId()).peers(), new PeerCommand.AddBootstrap(address + PEER));
     await().until(answer::isComplete);
     assertThat(((ReplyException) answer.cause()).failureCode())
         .isEqualTo(Refused.INVALID.ordinal());

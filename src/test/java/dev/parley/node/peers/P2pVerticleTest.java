@@ -7,6 +7,7 @@ import dev.parley.node.Author;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
@@ -72,7 +73,7 @@ class P2pVerticleTest {
             new Author(2, writer.peerId()).address(), "hi", System.currentTimeMillis() - age);
     Message written = source == Source.LOCAL ? message : Author.stamped(message);
     Submission submission = new Submission(List.of(written), source, false);
-    await(vertx.eventBus().<Outcomes>request(writer.addresses().writer(), submission));
+    await(vertx.eventBus().<Outcomes>request(Addresses.of(writer.peerId()).writer(), submission));
     return message;
   }
 
@@ -95,7 +96,7 @@ class P2pVerticleTest {
 
   private boolean readerHasAny() {
     Future<io.vertx.core.eventbus.Message<SyncAnswer.Roots>> roots =
-        vertx.eventBus().request(reader.addresses().reader(), new SyncQuery.Roots());
+        vertx.eventBus().request(Addresses.of(reader.peerId()).reader(), new SyncQuery.Roots());
     return await(roots).body().counts().get(Domain.MESSAGES.ordinal()) > 0;
   }
 

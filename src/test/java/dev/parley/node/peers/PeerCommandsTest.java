@@ -9,9 +9,9 @@ import dev.parley.ExpectedErrors;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.Author;
 import dev.parley.node.NetworkOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.network.NetworkQuery;
@@ -175,7 +175,7 @@ class PeerCommandsTest {
 
   /** Sends a command, or the id of a peer to compare with. */
   private Future<Message<Object>> send(Parley node, Object command) {
-    Addresses addresses = node.addresses();
+    Addresses addresses = Addresses.of(node.peerId());
     return vertx
         .eventBus()
         .request(
@@ -189,7 +189,9 @@ class PeerCommandsTest {
 
   private NetworkState state(Parley node) {
     return await(
-            vertx.eventBus().<NetworkState>request(node.addresses().network(), new NetworkQuery()))
+            vertx
+                .eventBus()
+                .<NetworkState>request(Addresses.of(node.peerId()).network(), new NetworkQuery()))
         .body();
   }
 
@@ -204,7 +206,7 @@ class PeerCommandsTest {
       write(node, author, time);
     }
     await(node.close());
-    ParleyOptions options = options(name, network());
+    NodeOptions options = options(name, network());
     return node(options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
   }
 
@@ -213,7 +215,7 @@ class PeerCommandsTest {
     dev.parley.protocol.Message message =
         Author.stamped(alice.message(new Author(9, node.peerId()).address(), "hi", time));
     Submission submission = new Submission(List.of(message), Submission.Source.REPLICA, false);
-    await(vertx.eventBus().request(node.addresses().writer(), submission));
+    await(vertx.eventBus().request(Addresses.of(node.peerId()).writer(), submission));
   }
 
   private static NetworkOptions network() {
@@ -224,8 +226,8 @@ class PeerCommandsTest {
         .withRememberPeers(false);
   }
 
-  private ParleyOptions options(String name, NetworkOptions network) {
-    return ParleyOptions.at(directory.resolve(name))
+  private NodeOptions options(String name, NetworkOptions network) {
+    return NodeOptions.at(directory.resolve(name))
         .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
         .withHttp(HttpOptions.defaults())
         .withNetwork(Copy.with(network, "syncInterval", Duration.ofHours(1)));
@@ -235,7 +237,7 @@ class PeerCommandsTest {
     return node(options(name, network()));
   }
 
-  private Parley node(ParleyOptions options) {
+  private Parley node(NodeOptions options) {
     return await(Parley.create(vertx, options));
   }
 }

@@ -42,7 +42,22 @@ public final class MetricsScraper {
    * @param stats null if the store does not answer
    * @param recovery null then too
    */
-  public String scrape(
+  public synchronized String scrape(
+      StoreStats stats,
+      FileStats ofFiles,
+      StoreCondition condition,
+      RecoveryState recovery,
+      NetworkState state) {
+    update(stats, ofFiles, condition, recovery, state);
+    return registry.scrape(CONTENT_TYPE);
+  }
+
+  /** Refreshes the gauges without a scrape, for a host's registry. Call it on a worker thread. */
+  public synchronized void update(Observation now) {
+    update(now.store(), now.files(), now.condition(), now.recovery(), now.network());
+  }
+
+  private void update(
       StoreStats stats,
       FileStats ofFiles,
       StoreCondition condition,
@@ -53,6 +68,5 @@ public final class MetricsScraper {
     files.update(ofFiles);
     network.update(state);
     survival.update(recovery, Survival.facts(node, recovery, state, clock.millis()));
-    return registry.scrape(CONTENT_TYPE);
   }
 }

@@ -20,6 +20,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Checks the node's health every ten seconds, and reports its problems to operators. */
@@ -77,12 +78,16 @@ public final class HealthVerticle extends VerticleBase {
     reader = new ReaderClient(vertx, node.addresses(), MAX_QUERIES);
     files = new FilesClient(vertx, node.addresses(), MAX_QUERIES);
     network = new P2pClient(vertx, node.addresses(), System::nanoTime);
-    vertx.setPeriodic(PERIOD_MS, timer -> refresh());
+    vertx.setPeriodic(PERIOD_MS, timer -> refresh().onSuccess(seen -> updateMetrics(seen.now())));
     return vertx
         .eventBus()
         .<String>localConsumer(node.addresses().health())
         .handler(this::answer)
         .completion();
+  }
+
+  private void updateMetrics(Observation now) {
+    vertx.executeBlocking(Executors.callable(() -> scraper.update(now)));
   }
 
   private void answer(Message<String> question) {

@@ -8,8 +8,8 @@ import dev.parley.neighbours.demos.DemosServerOptions;
 import dev.parley.neighbours.demos.server.SocketLimits;
 import dev.parley.neighbours.demos.server.SocketOptions;
 import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -45,12 +45,12 @@ class DemosBenchmarkTest {
     SignalingServerOptions signaling =
         SignalingServerOptions.DEFAULT.withSockets(
             new SocketOptions("127.0.0.1", 0, false, SocketLimits.DEFAULT));
-    ParleyOptions options =
-        ParleyOptions.at(data)
+    NodeOptions options =
+        NodeOptions.at(data)
             .withRoles(Set.of())
             .withExtensions(List.of(DemosServerOptions.NONE.withSignaling(signaling)));
     Parley node = await(Parley.create(vertx, options));
-    String server = node.listeners().get("demos-signaling").url();
+    String server = node.listeners().get("demos-signaling").toString();
 
     Result result =
         run(

@@ -16,9 +16,10 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.files.FileDirectory;
@@ -65,7 +66,7 @@ class FileReplicationTest {
     first = new NodeFiles(vertx, network.first());
     second = new NodeFiles(vertx, network.addNode("second"));
     // A node that gets a file before the roster keeps all files for a week.
-    ReaderClient reader = new ReaderClient(vertx, second.node().addresses(), 1);
+    ReaderClient reader = new ReaderClient(vertx, Addresses.of(second.node().peerId()), 1);
     await().until(() -> await(reader.roster()).root() != null);
   }
 
@@ -116,7 +117,7 @@ class FileReplicationTest {
     assertThat(first.network().files().servedBytes()).isEqualTo(served);
   }
 
-  private ParleyOptions knowsOnlyTheSecond(ParleyOptions options) {
+  private NodeOptions knowsOnlyTheSecond(NodeOptions options) {
     ConnectionRules rules =
         options.network().rules().withDeniedPeers(List.of(PeerId.of(first.node().peerId().view())));
     List<Multiaddr> bootstrap =
@@ -143,8 +144,8 @@ class FileReplicationTest {
     await()
         .until(
             () -> {
-              await(vertx.eventBus().request(first.node().addresses().purged(), null));
-              await(vertx.eventBus().request(second.node().addresses().purged(), null));
+              await(vertx.eventBus().request(Addresses.of(first.node().peerId()).purged(), null));
+              await(vertx.eventBus().request(Addresses.of(second.node().peerId()).purged(), null));
               return allHold(2);
             });
 
@@ -167,7 +168,7 @@ class FileReplicationTest {
     for (int step = 0; step < 2 * days; step++) {
       ahead = ahead.plusHours(12);
       for (NodeFiles node : List.of(first, second)) {
-        String reader = node.node().addresses().reader();
+        String reader = Addresses.of(node.node().peerId()).reader();
         await(vertx.eventBus().request(reader, new SyncQuery.Cutoff(Domain.FILES)));
       }
     }

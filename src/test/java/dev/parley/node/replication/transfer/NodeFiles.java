@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
+import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
@@ -38,7 +39,8 @@ public record NodeFiles(Vertx vertx, Parley node) {
             : new Submission(
                 List.of(record.stamped(Hlc.of(ts, 0))), Submission.Source.REPLICA, false);
     Outcomes outcomes =
-        await(vertx.eventBus().<Outcomes>request(node.addresses().writer(), submission)).body();
+        await(vertx.eventBus().<Outcomes>request(Addresses.of(node.peerId()).writer(), submission))
+            .body();
     assertThat(outcomes.outcomes().get(0).refusal()).isNull();
   }
 
@@ -53,7 +55,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
 
   /** Null unless the file is live here. */
   public LiveFile live(SampleFile file) {
-    ReaderClient reader = new ReaderClient(vertx, node.addresses(), 1);
+    ReaderClient reader = new ReaderClient(vertx, Addresses.of(node.peerId()), 1);
     return await(reader.fileOf(new Query.FileOf(file.ref(), null)));
   }
 
@@ -66,10 +68,11 @@ public record NodeFiles(Vertx vertx, Parley node) {
   }
 
   NetworkState network() {
-    return await(new P2pClient(vertx, node.addresses(), System::nanoTime).currentState(60_000));
+    return await(
+        new P2pClient(vertx, Addresses.of(node.peerId()), System::nanoTime).currentState(60_000));
   }
 
   FilesClient bytes() {
-    return new FilesClient(vertx, node.addresses(), 1);
+    return new FilesClient(vertx, Addresses.of(node.peerId()), 1);
   }
 }
