@@ -63,9 +63,7 @@ final class ClusterBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    if (System.getProperty(Jar.FLAGS) == null) {
-      System.setProperty(Jar.FLAGS, "-Xmx160m -XX:+UseSerialGC");
-    }
+    Jar.useLauncher();
     ClusterBenchmark benchmark = new ClusterBenchmark(Files.createTempDirectory("cluster"));
     try {
       benchmark.run(Integer.parseInt(arguments[0]));

@@ -57,16 +57,13 @@ class EnduranceIT {
 
   private static final double ROCKS_MIB = 96 * 1.1;
 
-  /** As the launcher has it. The whole heap is resident at once, so all other growth is native. */
-  private static final List<String> JAVA_FLAGS =
-      List.of(
-          "-Xmx160m",
-          "-XX:+UseSerialGC",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-Xms160m",
-          "-XX:+AlwaysPreTouch",
-          // Otherwise a collection leaves gaps, which count as arrays of ints.
-          "-XX:MarkSweepAlwaysCompactCount=1");
+  /** Without the second option a collection leaves gaps, which count as arrays of ints. */
+  private static final String JAVA_OPTIONS =
+      Jar.SMALL_MACHINE
+          + " -XX:MarkSweepAlwaysCompactCount=1"
+          // The heap grows to its maximum at the first full collection, and is resident at once. So
+          // all later growth is native.
+          + " -XX:MinHeapFreeRatio=99 -XX:MaxHeapFreeRatio=100 -XX:+AlwaysPreTouch";
 
   private record Row(long messages, Histogram answer, Histogram delivery, List<Vitals> nodes) {}
 
@@ -169,10 +166,7 @@ class EnduranceIT {
     Map<String, String> settings = EventListeners.settingsFor(1_000);
     String data = "--data=node" + nodes.size();
     ProcessBuilder starting =
-        Jar.process(directory, settings, "node", "--http=127.0.0.1:0", data, flag);
-    List<String> flags = starting.command().subList(1, starting.command().indexOf("-jar"));
-    flags.clear();
-    flags.addAll(JAVA_FLAGS);
+        Jar.launcher(JAVA_OPTIONS, directory, settings, "node", "--http=127.0.0.1:0", data, flag);
     nodes.add(new JarNode(starting));
     return nodes.get(nodes.size() - 1);
   }

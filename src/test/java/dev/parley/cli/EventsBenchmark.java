@@ -1,8 +1,9 @@
 package dev.parley.cli;
 
 import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.Wait;
+import dev.parley.cli.load.TemporaryCertificate;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
@@ -18,45 +19,38 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import org.HdrHistogram.ConcurrentHistogram;
 
 /**
- * What streams of events cost, and how late events are. Arguments: {@code idle [streams]}, {@code
+ * What streams of events cost, and how late events are. Arguments: {@code streams [count]}, {@code
  * latency [messages a second]}, {@code fanout [listeners]}.
  */
 final class EventsBenchmark {
 
   private static final int SECONDS = 20;
-  private static final int WARM_UP_WRITES = 100_000;
-  private static final int WRITES = 10_000;
-  private static final int ROUNDS = 11;
   private static final int FAN_OUT_WARM_UP = 1_000;
 
   private final Path directory;
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx;
 
-  private EventsBenchmark(Path directory) {
+  EventsBenchmark(Vertx vertx, Path directory) {
+    this.vertx = vertx;
     this.directory = directory;
   }
 
   public static void main(String[] arguments) throws Exception {
-    String what = arguments.length == 0 ? "idle" : arguments[0];
+    String what = arguments.length == 0 ? "streams" : arguments[0];
     int number = arguments.length < 2 ? 0 : Integer.parseInt(arguments[1]);
-    if (System.getProperty(Jar.FLAGS) == null) {
-      System.setProperty(Jar.FLAGS, "-Xmx400m -XX:+UseSerialGC");
-    }
+    Jar.useLauncher();
     Path directory = Files.createTempDirectory("events");
-    EventsBenchmark benchmark = new EventsBenchmark(directory);
+    EventsBenchmark benchmark = new EventsBenchmark(Vertx.vertx(), directory);
     try {
       switch (what) {
-        case "idle" -> benchmark.idle(number == 0 ? 10_000 : number);
+        case "streams" -> benchmark.streams(number == 0 ? 10_000 : number);
         case "latency" -> benchmark.latency(number == 0 ? 200 : number);
         case "fanout" -> benchmark.fanOut(number == 0 ? 1_000 : number);
         default -> throw new IllegalArgumentException(what);
@@ -67,61 +61,33 @@ final class EventsBenchmark {
     }
   }
 
-  /** Memory and CPU time with many streams, and how long it takes until all are back. */
-  private void idle(int count) throws Exception {
-    Map<String, String> environment = EventListeners.settingsFor(count);
-    EventListeners listeners = new EventListeners(count);
-    Path data = directory.resolve("data");
-    try (JarNode node = JarNode.start(data, environment)) {
-      sendCost(node, WARM_UP_WRITES);
-      long before = residentKib(node);
-      long took = listeners.connect(node);
-      Thread.sleep(SECONDS * 1_000);
+  /**
+   * Opens streams over TLS at a node with 2 GB and default limits, and sends each a message. Fails
+   * unless all receive theirs.
+   */
+  void streams(int count) throws Exception {
+    TemporaryCertificate certificate = TemporaryCertificate.create(directory);
+    ProcessBuilder launcher =
+        Jar.launcher(
+            "-XX:MaxRAM=2g", directory, certificate.nodeSettings(), "node", "--http=127.0.0.1:0");
+    try (JarNode node = new JarNode(launcher);
+        TlsListeners listeners = new TlsListeners(vertx, node, certificate, count)) {
+      Vitals before = Vitals.of(node);
+      int open = listeners.connect();
+      listeners.sendToEach();
+      int delivered = listeners.awaitMessage();
       System.out.printf(
-          "streams=%d open after=%.1f s memory before=%d MiB with them=%d MiB%n",
-          count, took / 1e9, before >> 10, residentKib(node) >> 10);
-      compareSends(node, environment);
-      node.terminate();
-    }
-    listeners.close();
-    try (JarNode node = JarNode.start(data, environment)) {
-      Writing writing = new Writing(vertx, WriteConcern.ACCEPTED, 200, new CountDownLatch(0));
-      writing.pauses(Duration.ofMillis(500));
-      var written = writing.until(node.url());
-      long took = listeners.connect(node);
-      int meanwhile = writing.count();
-      writing.enough();
-      await(written, Wait.LONG);
+          "streams=%d refused=%d delivered=%d failures=%s%n",
+          count, count - open, delivered, listeners.failures());
+      Vitals after = Vitals.of(node);
       System.out.printf(
-          "all back after=%.1f s, meanwhile messages written=%d, memory=%d MiB%n",
-          took / 1e9, meanwhile, residentKib(node) >> 10);
-      System.out.println(node.log());
+          "live heap per stream=%.1f KiB, live heap=%d MiB, RSS before=%.0f MiB, RSS=%.0f MiB%n",
+          (after.liveHeapBytes() - before.liveHeapBytes()) / 1024.0 / open,
+          after.liveHeapBytes() >> 20,
+          before.residentMib(),
+          after.residentMib());
+      assertThat(delivered).as("streams that received their message").isEqualTo(count);
     }
-  }
-
-  /** Compares the CPU time of a send with that on a node without streams, alternating. */
-  private void compareSends(JarNode node, Map<String, String> environment) throws Exception {
-    try (JarNode alone = JarNode.start(directory.resolve("alone"), environment)) {
-      sendCost(alone, WARM_UP_WRITES);
-      double[] ratios = new double[ROUNDS];
-      for (int round = 0; round < ROUNDS; round++) {
-        double without = sendCost(alone, WRITES);
-        double with = sendCost(node, WRITES);
-        ratios[round] = with / without;
-        System.out.printf("CPU a send: without streams=%.0f us with them=%.0f us%n", without, with);
-      }
-      Arrays.sort(ratios);
-      System.out.printf("median ratio=%.2f%n", ratios[ROUNDS / 2]);
-    }
-  }
-
-  /** Sends messages, and returns the node's CPU time for each in microseconds. */
-  private double sendCost(JarNode node, int count) throws Exception {
-    double before = ReplicationBenchmark.cpuSeconds(node);
-    await(
-        new Writing(vertx, WriteConcern.ACCEPTED, 200, new CountDownLatch(0))
-            .until(node.url(), count));
-    return (ReplicationBenchmark.cpuSeconds(node) - before) * 1e6 / count;
   }
 
   private static long residentKib(JarNode node) throws IOException {
@@ -136,8 +102,7 @@ final class EventsBenchmark {
   private void fanOut(int count) throws Exception {
     try (EventListeners listeners = new EventListeners(count);
         JarNode node =
-            JarNode.small(
-                directory.resolve("data"), EventListeners.settingsFor(count), "127.0.0.1:0")) {
+            JarNode.start(directory.resolve("data"), EventListeners.settingsFor(count))) {
       ParleyClient writer =
           ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
       Hash chat = await(writer.groups().create(ChatKind.GROUP, "all")).chat();

@@ -67,10 +67,7 @@ final class FileBenchmark {
 
   public static void main(String[] arguments) throws Exception {
     long size = 1_000_000 * (arguments.length == 0 ? 1_000 : Long.parseLong(arguments[0]));
-    if (System.getProperty(Jar.FLAGS) == null) {
-      // The default heap and compilers, instead of the flags for tests.
-      System.setProperty(Jar.FLAGS, "-Xlog:disable");
-    }
+    Jar.useLauncher();
     Path directory = Files.createTempDirectory("files");
     FileBenchmark benchmark = new FileBenchmark(directory, size);
     try (JarNetwork network = new JarNetwork(benchmark.cables, directory, 2)) {

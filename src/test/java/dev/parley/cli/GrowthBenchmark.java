@@ -60,7 +60,7 @@ final class GrowthBenchmark {
     Path directory =
         arguments.length < 2 ? Files.createTempDirectory("growth") : Path.of(arguments[1]);
     String parts = arguments.length < 3 ? "start,sync,late,expiry" : arguments[2];
-    System.setProperty(Jar.FLAGS, "-Xmx160m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError");
+    Jar.useLauncher(Jar.SMALL_MACHINE);
     LargeStore large = LargeStore.in(directory.resolve("large"), records, GrowthBenchmark::written);
     print("store: %d messages, %d MB", records, LargeStore.bytesIn(large.data()) >> 20);
     Path work = Files.createTempDirectory(directory, "nodes");

@@ -17,8 +17,11 @@ public final class Jar {
 
   static final Path FILE = Path.of(System.getProperty("parley.jar", "target/parley.jar"));
 
-  /** A system property with other flags for the JVM than those for processes that live briefly. */
-  static final String FLAGS = "parley.jar.flags";
+  /** Java options that make the launcher size a node for the smallest supported machine. */
+  static final String SMALL_MACHINE = "-XX:MaxRAM=512m";
+
+  /** The system property that {@link #useLauncher} sets. */
+  private static final String LAUNCHER_OPTIONS = "parley.launcher.options";
 
   private static final List<String> BRIEF =
       List.of(
@@ -30,9 +33,37 @@ public final class Jar {
 
   private Jar() {}
 
+  /** Makes {@link #process} use {@link #launcher} in this whole JVM. Only for benchmarks. */
+  public static void useLauncher(String... javaOptions) {
+    System.setProperty(LAUNCHER_OPTIONS, String.join(" ", javaOptions));
+  }
+
+  static boolean usesLauncher() {
+    return System.getProperty(LAUNCHER_OPTIONS) != null;
+  }
+
+  /**
+   * A process with the shipped launcher and its JVM flags. An inherited {@code JAVA_OPTS} overrides
+   * {@code javaOptions}.
+   */
+  static ProcessBuilder launcher(
+      String javaOptions, Path workingDirectory, Map<String, String> environment, String... args) {
+    List<String> command = new ArrayList<>(List.of(args));
+    command.add(0, FILE.toAbsolutePath().resolveSibling("parley").toString());
+    ProcessBuilder builder = builder(workingDirectory, environment, command);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder
+        .environment()
+        .merge("JAVA_OPTS", javaOptions, (inherited, own) -> own + " " + inherited);
+    return builder;
+  }
+
   /** A process that is yet to be started. */
   public static ProcessBuilder process(
       Path workingDirectory, Map<String, String> environment, String... args) {
+    if (usesLauncher()) {
+      return launcher(System.getProperty(LAUNCHER_OPTIONS), workingDirectory, environment, args);
+    }
     return process(
         workingDirectory, environment, List.of("-jar", FILE.toAbsolutePath().toString()), args);
   }
@@ -73,10 +104,7 @@ public final class Jar {
   }
 
   private static List<String> flags() {
-    String given = System.getProperty(FLAGS);
-    if (given != null) {
-      return List.of(given.split(" "));
-    }
+
     List<String> flags = new ArrayList<>(BRIEF);
     flags.addAll(ClassArchive.flags());
     return flags;

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
 import dev.parley.LoggedErrors;
+import dev.parley.protocol.NodeId;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,9 +13,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
@@ -139,13 +140,29 @@ public final class JarNode implements AutoCloseable {
   }
 
   URI url() throws IOException {
-    List<String> words = List.of(output().strip().split(" "));
-    return URI.create(words.get(1).substring("http=".length()));
+    return URI.create(readyField("http"));
+  }
+
+  URI httpsUrl() throws IOException {
+    return URI.create(readyField("https"));
+  }
+
+  NodeId id() throws IOException {
+    return NodeId.parse(readyField("node"));
   }
 
   /** Its libp2p address. */
   String address() throws IOException {
-    return output().strip().split(" ")[2].substring("p2p=".length());
+    return readyField("p2p");
+  }
+
+  private String readyField(String name) throws IOException {
+    return Pattern.compile(" " + name + "=(\\S+)")
+        .matcher(output())
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
   }
 
   Process process() {

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs nodes with a heap of 160 MB on copies of a {@link LargeStore}. */
+/** Runs nodes with a small heap on copies of a {@link LargeStore}. */
 final class LargeNodes {
 
   static final int MISSING = 10;
@@ -82,7 +82,9 @@ final class LargeNodes {
     environment.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/" + FreePort.next());
     environment.put("PARLEY_P2P_BOOTSTRAP", bootstrap);
     environment.put("PARLEY_P2P_REMEMBER_PEERS", "false");
-    return JarNode.small(data, environment, "127.0.0.1:0");
+    return Jar.usesLauncher()
+        ? JarNode.start(data, environment)
+        : JarNode.small(data, environment, "127.0.0.1:0");
   }
 
   /** What the logs say about sessions that found differences; waits for the first one. */

@@ -76,9 +76,7 @@ final class ReplicationBenchmark {
   public static void main(String[] arguments) throws Exception {
     String what = arguments.length == 0 ? "latency" : arguments[0];
     int number = arguments.length < 2 ? 0 : Integer.parseInt(arguments[1]);
-    if (System.getProperty(Jar.FLAGS) == null) {
-      System.setProperty(Jar.FLAGS, "-Xmx160m -XX:+UseSerialGC");
-    }
+    Jar.useLauncher();
     Path directory = Files.createTempDirectory("replication");
     ReplicationBenchmark benchmark = new ReplicationBenchmark(directory);
     try {

@@ -61,7 +61,11 @@ record Vitals(
 
   /** The rest of the heap. */
   double heapMib() {
-    return heapBytes.values().stream().mapToLong(Long::longValue).sum() / MIB - indexMib();
+    return liveHeapBytes() / MIB - indexMib();
+  }
+
+  long liveHeapBytes() {
+    return heapBytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** The classes whose objects have grown most since an earlier moment, with their KiB. */

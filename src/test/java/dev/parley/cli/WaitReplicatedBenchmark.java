@@ -53,6 +53,7 @@ final class WaitReplicatedBenchmark {
   }
 
   public static void main(String[] args) throws Exception {
+    Jar.useLauncher();
     Path directory = Files.createTempDirectory("parley-replicated");
     Vertx vertx = Vertx.vertx();
     try (JarNetwork network = new JarNetwork(vertx, directory, NODES)) {

@@ -2,6 +2,7 @@ package dev.parley.cli.bot;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.cli.Jar;
 import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
@@ -29,9 +30,7 @@ final class GatewayBenchmark {
 
   public static void main(String[] arguments) throws Exception {
     int count = arguments.length == 0 ? 1_000 : Integer.parseInt(arguments[0]);
-    // As the launcher has them.
-    System.getProperties()
-        .putIfAbsent("parley.jar.flags", "-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    Jar.useLauncher();
     Path directory = Files.createTempDirectory("gateway");
     try (Club club = new Club(directory.resolve("nodes"), GatewayBenchmark::withoutRateLimits)) {
       ChatClientImpl ada = club.person("Ada", Role.ADMIN);
