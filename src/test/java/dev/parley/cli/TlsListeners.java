@@ -15,8 +15,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientConfig;
 import io.vertx.core.http.HttpClientConnection;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
@@ -25,7 +25,9 @@ import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.parsetools.RecordParser;
 import java.io.IOException;
 import java.net.URI;
@@ -58,19 +60,18 @@ final class TlsListeners implements AutoCloseable {
       throws IOException {
     url = node.httpsUrl();
     nodeId = node.id();
+    ClientSSLOptions tls =
+        new ClientSSLOptions()
+            .setTrustOptions(new PemTrustOptions().addCertPath(certificate.file().toString()));
     for (int i = 0; i < count; i++) {
       int source = i / PER_ADDRESS;
       if (source == clients.size()) {
-        clients.add(
-            vertx.createHttpClient(
-                new HttpClientOptions()
-                    .setSsl(true)
-                    .setUseAlpn(true)
-                    .setProtocolVersion(HttpVersion.HTTP_2)
-                    .setAlpnVersions(List.of(HttpVersion.HTTP_2))
-                    .setTrustOptions(
-                        new PemTrustOptions().addCertPath(certificate.file().toString()))
-                    .setLocalAddress("127.1.%d.%d".formatted(source / 250, source % 250 + 1))));
+        String address = "127.1.%d.%d".formatted(source / 250, source % 250 + 1);
+        // Vert.x ignores the local address of HttpClientOptions.
+        HttpClientConfig config =
+            new HttpClientConfig().setSsl(true).setVersions(HttpVersion.HTTP_2);
+        config.getTcpConfig().setLocalAddress(SocketAddress.inetSocketAddress(0, address));
+        clients.add(vertx.createHttpClient(config, tls));
       }
       listeners.add(new Listener(clients.get(source)));
     }
