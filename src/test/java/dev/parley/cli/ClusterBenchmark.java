@@ -1,15 +1,16 @@
 package dev.parley.cli;
 
 import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.Programs;
+import dev.parley.Wait;
 import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.cli.load.LoadRun;
-import dev.parley.cli.load.ProcessUsage;
+import dev.parley.cli.load.TemporaryCertificate;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
@@ -17,56 +18,39 @@ import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.vertx.core.Vertx;
-import java.io.PrintWriter;
-import java.io.Writer;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import javax.net.ssl.SSLContext;
+import java.util.TreeMap;
 
 /**
- * The CPU time of a node in one process, against that of a store with an HTTP process beside it.
- * The two take turns. Argument: the number of rounds, of which the first half warms up.
+ * The CPU time and memory of a node in one process, against those of a store with an HTTP process
+ * in front. Clients use TLS, and the two setups take turns. Argument: the number of listeners.
  */
 final class ClusterBenchmark {
 
-  private static final int LISTENERS = 200;
   private static final int GROUP_MESSAGES = 100;
-  private static final int TLS_CONNECTIONS = 100;
-  private static final int SECONDS = 4;
-  private static final int CHATS = 10;
-
-  /** A node: its processes by name, and the one that serves clients. */
-  private record Setup(Map<String, JarNode> processes, JarNode front, int httpsPort) {}
+  private static final int RATE = 1_000;
 
   private final Path directory;
   private final Vertx vertx = Vertx.vertx();
   private final List<JarNode> started = new ArrayList<>();
-
-  /** Microseconds of CPU time in each round, by the work and the process. */
-  private final Map<String, Map<String, List<Double>>> results = new LinkedHashMap<>();
 
   private ClusterBenchmark(Path directory) {
     this.directory = directory;
   }
 
   public static void main(String[] arguments) throws Exception {
-    Jar.useLauncher();
+    Jar.useLauncher(CpuCosts.JAVA_OPTIONS);
     ClusterBenchmark benchmark = new ClusterBenchmark(Files.createTempDirectory("cluster"));
     try {
-      benchmark.run(Integer.parseInt(arguments[0]));
+      benchmark.run(arguments.length == 0 ? 300 : Integer.parseInt(arguments[0]));
     } finally {
       for (JarNode node : benchmark.started) {
         node.kill();
@@ -77,51 +61,34 @@ final class ClusterBenchmark {
     }
   }
 
-  private void run(int rounds) throws Exception {
-    String openssl =
-        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost"
-            + " -addext subjectAltName=DNS:localhost -keyout tls.key -out tls.pem";
-    Programs.run(new ProcessBuilder(openssl.split(" ")).directory(directory.toFile()));
-    List<Setup> setups = List.of(oneProcess(), twoProcesses());
-    printMemory("at the start", setups);
-    for (Setup setup : setups) {
-      load(setup, LoadPlan.Mode.READS, 300, CHATS * LoadPlan.PAGE);
-    }
-    for (int round = 0; round < rounds; round++) {
-      if (round == rounds / 2) {
-        results.clear();
-      }
-      for (Setup setup : setups) {
-        measure("a send", setup, () -> load(setup, LoadPlan.Mode.WRITES, 1_000, 0));
-        measure("a read of 50 messages", setup, () -> load(setup, LoadPlan.Mode.READS, 300, 0));
-        measureListeners(setup);
-        measure("a new TLS connection", setup, () -> connectWithTls(setup));
-      }
-    }
-    results.forEach(
-        (work, processes) -> {
-          System.out.println(work + ", CPU in us:");
-          processes.forEach(ClusterBenchmark::print);
-        });
-    printMemory("at the end", setups);
-  }
-
-  private Setup oneProcess() throws Exception {
-    int https = FreePort.next();
-    JarNode node = start("one", "store,p2p,http", withTls(https));
-    return new Setup(Map.of("one process", node), node, https);
-  }
-
-  private Setup twoProcesses() throws Exception {
+  private void run(int listeners) throws Exception {
+    TemporaryCertificate certificate = Benchmarks.trustedCertificate(directory);
+    JarNode single = start("one", "store,p2p,http", certificate.nodeSettings());
     HexSecretFile.create(directory.resolve("secret"), new byte[32]);
     int first = FreePort.next();
-    int https = FreePort.next();
-    Map<String, String> settings = withTls(https);
+    JarNode store = start("store", "store,p2p", member(first, first));
+    Map<String, String> settings = new HashMap<>(certificate.nodeSettings());
     settings.putAll(member(FreePort.next(), first));
-    Map<String, JarNode> processes = new LinkedHashMap<>();
-    processes.put("store", start("store", "store,p2p", member(first, first)));
-    processes.put("http", start("http", "http", settings));
-    return new Setup(processes, processes.get("http"), https);
+    JarNode http = start("http", "http", settings);
+    List<Setup> setups =
+        List.of(
+            new Setup(Map.of("single process", single), single, certificate, listeners),
+            new Setup(Map.of("store", store, "http", http), http, certificate, listeners));
+    for (Setup setup : setups) {
+      setup.measureHeapPerListener();
+      setup.warmUp();
+    }
+    CpuCosts costs = new CpuCosts();
+    for (int round = 0; round < CpuCosts.ROUNDS; round++) {
+      for (Setup setup : setups) {
+        setup.measureListeners(costs);
+        setup.measureSends(costs);
+      }
+    }
+    costs.print();
+    for (Setup setup : setups) {
+      setup.printMemory();
+    }
   }
 
   private static Map<String, String> member(int port, int first) {
@@ -133,143 +100,105 @@ final class ClusterBenchmark {
         "PARLEY_NODE_KEY_FILE", "node.key");
   }
 
-  private static Map<String, String> withTls(int port) {
-    Map<String, String> settings = new HashMap<>();
-    settings.put("PARLEY_DOMAIN", "localhost");
-    settings.put("PARLEY_HTTPS_HOST", "127.0.0.1");
-    settings.put("PARLEY_HTTPS_PORT", String.valueOf(port));
-    settings.put("PARLEY_HTTPS_REDIRECT_PORT", "0");
-    settings.put("PARLEY_HTTPS_CERTIFICATE", "tls.pem");
-    settings.put("PARLEY_HTTPS_KEY", "tls.key");
-    return settings;
-  }
-
   private JarNode start(String name, String roles, Map<String, String> more) throws Exception {
-    Map<String, String> settings = EventListeners.settingsFor(2 * LISTENERS);
-    LoadReport.LIMITS_OFF.forEach(off -> settings.put(off.split("=")[0], off.split("=")[1]));
+    Map<String, String> settings = new HashMap<>(LoadReport.LIMITS_OFF);
     settings.putAll(more);
     JarNode node = JarNode.in(directory, settings, "--open", "--data", name, "--roles", roles);
     started.add(node);
     return node;
   }
 
-  /**
-   * @param task returns how often it did the work
-   */
-  private void measure(String work, Setup setup, Callable<Long> task) throws Exception {
-    Map<String, Double> before = new HashMap<>();
-    setup
-        .processes()
-        .forEach((name, node) -> before.put(name, ReplicationBenchmark.cpuSeconds(node)));
-    long count = task.call();
-    setup
-        .processes()
-        .forEach(
-            (name, node) ->
-                results
-                    .computeIfAbsent(work, first -> new LinkedHashMap<>())
-                    .computeIfAbsent(name, first -> new ArrayList<>())
-                    .add((ReplicationBenchmark.cpuSeconds(node) - before.get(name)) * 1e6 / count));
-  }
+  /** The processes of one node, with listeners who are all in one group. */
+  private final class Setup {
 
-  private long load(Setup setup, LoadPlan.Mode mode, int rate, int prefill) throws Exception {
-    LoadPlan plan =
-        new LoadPlan(
-            mode,
-            WriteConcern.ACCEPTED,
-            32,
-            rate,
-            rate,
-            SECONDS,
-            0,
-            100,
-            CHATS,
-            256,
-            false,
-            false,
-            prefill,
-            1);
-    ParleyClientImpl client = client(setup);
-    LoadReport report =
-        new LoadRun(
-                plan,
-                setup.front().url(),
-                await(client.node().eventually(client::close)).peerId(),
-                OptionalLong.empty(),
-                new PrintWriter(Writer.nullWriter()))
-            .run();
-    System.out.printf("%s: %s, %d bytes each%n", mode, report.statuses(), report.meanBodyBytes());
-    return report.statuses().headMap(300).values().stream().mapToLong(count -> count).sum();
-  }
+    private final Map<String, JarNode> processes;
+    private final TlsListeners listeners;
+    private final int count;
+    private final ParleyClient writer;
+    private final Recipient group;
+    private final LoadRun sends;
+    private final Map<String, Vitals> beforeSends = new HashMap<>();
+    private long sent;
 
-  private void measureListeners(Setup setup) throws Exception {
-    ParleyClientImpl writer = client(setup);
-    try (EventListeners listeners = new EventListeners(LISTENERS)) {
-      Hash chat = await(writer.groups().create(ChatKind.GROUP, "all")).chat();
-      for (Address user : listeners.users()) {
-        await(writer.groups().add(chat, user, Role.MEMBER));
+    Setup(
+        Map<String, JarNode> processes, JarNode front, TemporaryCertificate certificate, int count)
+        throws Exception {
+      this.processes = processes;
+      this.count = count;
+      listeners = new TlsListeners(vertx, front, certificate, count);
+      sends = Benchmarks.load(LoadPlan.Mode.WRITES, front.httpsUrl(), front);
+      writer = ParleyClient.create(vertx, ClientOptions.of(front.httpsUrl(), SigningKey.random()));
+      Map<Address, Role> members = new HashMap<>();
+      listeners.users().forEach(user -> members.put(user, Role.MEMBER));
+      group =
+          new Recipient.Group(
+              await(writer.groups().create(ChatKind.GROUP, "all", members), Wait.LONG).chat());
+    }
+
+    void measureHeapPerListener() throws Exception {
+      Map<String, Vitals> before = vitals();
+      connect();
+      printHeapGrowth("listener", before, vitals(), count);
+      listeners.disconnect();
+    }
+
+    void warmUp() throws Exception {
+      measureListeners(new CpuCosts());
+      beforeSends.putAll(vitals());
+      sent += sends.measure(2 * RATE, Benchmarks.SECONDS / 2).succeeded();
+    }
+
+    void measureListeners(CpuCosts costs) throws Exception {
+      costs.measure("new listener", processes, this::connect);
+      costs.measure("delivery", processes, this::deliver);
+      listeners.disconnect();
+    }
+
+    void measureSends(CpuCosts costs) throws Exception {
+      costs.measure("message", processes, this::send);
+    }
+
+    void printMemory() throws Exception {
+      printHeapGrowth("message", beforeSends, vitals(), sent);
+    }
+
+    private long connect() throws InterruptedException {
+      assertThat(listeners.connect()).as("%s", listeners.failures()).isEqualTo(count);
+      return count;
+    }
+
+    private long deliver() throws InterruptedException {
+      for (int i = 0; i < GROUP_MESSAGES; i++) {
+        await(writer.send(group, Draft.text(i + "x".repeat(256)), WriteConcern.ACCEPTED));
+        assertThat(listeners.awaitMessage()).isEqualTo(count);
       }
-      measure(
-          "a listener that connects",
-          setup,
-          () -> {
-            listeners.connect(setup.front());
-            return (long) LISTENERS;
-          });
-      measure(
-          "a message to one listener",
-          setup,
-          () -> {
-            for (int i = 0; i < GROUP_MESSAGES; i++) {
-              Draft draft = Draft.text(i + "x".repeat(256));
-              await(writer.send(new Recipient.Group(chat), draft, WriteConcern.ACCEPTED));
-              listeners.awaitMessage();
-            }
-            return (long) GROUP_MESSAGES * LISTENERS;
-          });
-    } finally {
-      await(writer.close());
+      return (long) GROUP_MESSAGES * count;
     }
-  }
 
-  private static long connectWithTls(Setup setup) throws Exception {
-    String request = "GET /node HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n";
-    for (int i = 0; i < TLS_CONNECTIONS; i++) {
-      // A new context has no session to resume.
-      SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-      try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", setup.httpsPort())) {
-        socket.setTcpNoDelay(true);
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        socket.getInputStream().readAllBytes();
+    private long send() throws IOException {
+      long requests = Benchmarks.requests(sends, RATE, Benchmarks.SECONDS / CpuCosts.ROUNDS);
+      sent += requests;
+      return requests;
+    }
+
+    private Map<String, Vitals> vitals() throws Exception {
+      Map<String, Vitals> all = new TreeMap<>();
+      for (var process : processes.entrySet()) {
+        all.put(process.getKey(), Vitals.withoutRocksDb(process.getValue()));
       }
+      return all;
     }
-    return TLS_CONNECTIONS;
   }
 
-  private ParleyClientImpl client(Setup setup) throws Exception {
-    return ParleyClientImpl.create(
-        vertx, ClientOptions.of(setup.front().url(), SigningKey.random()));
-  }
-
-  private static void print(String process, List<Double> rounds) {
-    List<Double> sorted = rounds.stream().sorted().toList();
-    System.out.printf(
-        "  %-12s median=%.1f least=%.1f most=%.1f%n",
-        process, sorted.get(sorted.size() / 2), sorted.get(0), sorted.get(sorted.size() - 1));
-  }
-
-  private static void printMemory(String when, List<Setup> setups) {
-    for (Setup setup : setups) {
-      setup
-          .processes()
-          .forEach(
-              (name, node) ->
-                  System.out.printf(
-                      "memory %s: %s %s%n",
-                      when,
-                      name,
-                      LoadReport.mebibytes(new ProcessUsage(node.pid()).residentKib())));
-    }
+  private static void printHeapGrowth(
+      String unit, Map<String, Vitals> before, Map<String, Vitals> after, long count) {
+    after.forEach(
+        (name, now) ->
+            System.out.printf(
+                "live heap per %s, %s: bytes=%d RSS=%.0f MiB%n",
+                unit,
+                name,
+                (now.liveHeapBytes() - before.get(name).liveHeapBytes()) / count,
+                now.residentMib()));
   }
 }

@@ -31,7 +31,6 @@ import org.HdrHistogram.ConcurrentHistogram;
  */
 final class EventsBenchmark {
 
-  private static final int SECONDS = 20;
   private static final int FAN_OUT_WARM_UP = 1_000;
 
   private final Path directory;
@@ -149,25 +148,33 @@ final class EventsBenchmark {
   /** From the sender's request to the event, on the same node and on another. */
   private void latency(int rate) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
+      Benchmarks.serveTls(network, directory);
       network.startAll();
       Thread.sleep(5_000);
       SigningKey bob = SigningKey.random();
       ParleyClient writer =
-          ParleyClient.create(vertx, ClientOptions.of(network.url(0), SigningKey.random()));
+          ParleyClient.create(
+              vertx, ClientOptions.of(network.node(0).httpsUrl(), SigningKey.random()));
       Map<String, Long> sent = new ConcurrentHashMap<>();
       List<ConcurrentHistogram> late = new ArrayList<>();
       for (int node = 0; node < 2; node++) {
         late.add(new ConcurrentHistogram(60_000_000, 3));
-        ParleyClient reader = ParleyClient.create(vertx, ClientOptions.of(network.url(node), bob));
+        ParleyClient reader =
+            ParleyClient.create(vertx, ClientOptions.of(network.node(node).httpsUrl(), bob));
         listen(reader, sent, late.get(node));
       }
-      for (String round : List.of("warming up", "still warming up", "measured")) {
+      for (String round : List.of("warming up", "measured")) {
+        int seconds = round.equals("measured") ? Benchmarks.SECONDS : Benchmarks.SECONDS * 2 / 3;
+        sent.clear();
         late.forEach(ConcurrentHistogram::reset);
-        write(writer, new Recipient.Peer(bob.address()), sent, rate, round);
+        write(writer, new Recipient.Peer(bob.address()), sent, rate, seconds, round);
         Thread.sleep(2_000);
         print(round + ", same node", late.get(0));
         print(round + ", other node", late.get(1));
       }
+      assertThat(late)
+          .extracting(ConcurrentHistogram::getTotalCount)
+          .containsOnly((long) rate * Benchmarks.SECONDS);
     }
   }
 
@@ -178,8 +185,11 @@ final class EventsBenchmark {
         .handler(
             event -> {
               if (event instanceof NewMessage message) {
-                long sentAt = sent.get(message.message().text());
-                late.recordValue((System.nanoTime() - sentAt) / 1_000);
+                Long sentAt = sent.get(message.message().text());
+                // A late message of the warm-up is not counted.
+                if (sentAt != null) {
+                  late.recordValue((System.nanoTime() - sentAt) / 1_000);
+                }
               }
             });
   }
@@ -196,10 +206,15 @@ final class EventsBenchmark {
   }
 
   private static void write(
-      ParleyClient writer, Recipient to, Map<String, Long> sent, int rate, String round)
+      ParleyClient writer,
+      Recipient to,
+      Map<String, Long> sent,
+      int rate,
+      int seconds,
+      String round)
       throws InterruptedException {
     long start = System.nanoTime();
-    for (int i = 0; i < rate * SECONDS; i++) {
+    for (int i = 0; i < rate * seconds; i++) {
       long early = start + i * 1_000_000_000L / rate - System.nanoTime();
       if (early > 0) {
         Thread.sleep(early / 1_000_000, (int) (early % 1_000_000));

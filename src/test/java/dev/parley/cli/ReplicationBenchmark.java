@@ -2,7 +2,11 @@ package dev.parley.cli;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.FreePort;
 import dev.parley.Wait;
+import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadReport;
+import dev.parley.cli.load.LoadRun;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -27,6 +31,7 @@ import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -47,7 +52,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 /**
  * How fast records get from process to process, all on this machine. Arguments: {@code latency
  * [writes a second]}, {@code catchup [messages]}, {@code outage [messages]}, {@code bootstrap
- * [messages]}, {@code cost [nodes]}.
+ * [messages]}, {@code cost [nodes]}, {@code scaling [requests a second]}.
  */
 final class ReplicationBenchmark {
 
@@ -86,6 +91,7 @@ final class ReplicationBenchmark {
         case "outage" -> benchmark.outages(number == 0 ? 10_000 : number);
         case "bootstrap" -> benchmark.bootstrap(number == 0 ? 1_000_000 : number);
         case "cost" -> benchmark.cost(number == 0 ? 3 : number);
+        case "scaling" -> benchmark.scaling(number == 0 ? 1_000 : number);
         default -> throw new IllegalArgumentException(what);
       }
     } finally {
@@ -180,12 +186,14 @@ final class ReplicationBenchmark {
    */
   private void cost(int nodes) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, nodes)) {
+      Benchmarks.serveTls(network, directory);
       network.hide();
       network.startAll();
       List<ParleyClient> writers = new ArrayList<>();
       for (int i = 0; i < nodes; i++) {
         writers.add(
-            ParleyClient.create(vertx, ClientOptions.of(network.url(i), SigningKey.random())));
+            ParleyClient.create(
+                vertx, ClientOptions.of(network.node(i).httpsUrl(), SigningKey.random())));
       }
       for (int rate :
           nodes > 3 ? List.of(8, 8, 8) : List.of(300, 600, 1_000, 1_000, 1_000, 100, 1, 0)) {
@@ -218,6 +226,62 @@ final class ReplicationBenchmark {
         sends.stream().filter(Future::succeeded).count() / seconds,
         100 * (cpuSeconds(network, nodes) - cpu) / nodes / seconds,
         network.takeTraffic() / seconds / nodes);
+  }
+
+  /**
+   * The CPU time of three siblings, for sends to the first and for reads through nginx. Then counts
+   * the reads that fail when a node is killed.
+   */
+  private void scaling(int rate) throws Exception {
+    Jar.useLauncher(CpuCosts.JAVA_OPTIONS);
+    try (JarNetwork network = new JarNetwork(vertx, directory, 3)) {
+      Benchmarks.serveTls(network, directory);
+      network.makeSiblings();
+      network.startAll();
+      JarNode first = network.node(0);
+      LoadRun sends = Benchmarks.load(LoadPlan.Mode.WRITES, first.httpsUrl(), first);
+      sends.prefill();
+      printCosts(network, "message", sends, rate);
+      System.out.printf(
+          "messages stored: %d, %d, %d%n",
+          first.messages(), network.node(1).messages(), network.node(2).messages());
+
+      int port = FreePort.next();
+      List<Integer> ports =
+          List.of(network.url(0).getPort(), network.url(1).getPort(), network.url(2).getPort());
+      Balancer nginx = new Balancer(Balancer.Kind.NGINX, directory, port, ports);
+      try (nginx) {
+        LoadRun reads =
+            Benchmarks.load(LoadPlan.Mode.READS, URI.create("http://127.0.0.1:" + port), first);
+        printCosts(network, "balanced read", reads, rate);
+        int seconds = Benchmarks.SECONDS / 3;
+        vertx.setTimer(seconds * 1_000L / 2, timer -> first.process().destroyForcibly());
+        LoadReport report = reads.measure(rate, seconds);
+        System.out.printf(
+            "node killed: succeeded=%d failed=%d %s slowest=%d ms, response=%d bytes%n",
+            report.succeeded(),
+            report.failures().values().stream().mapToLong(Long::longValue).sum(),
+            report.failures(),
+            report.latency().max() / 1_000,
+            report.meanBodyBytes());
+      }
+    }
+  }
+
+  private static void printCosts(JarNetwork network, String operation, LoadRun load, int rate)
+      throws Exception {
+    Map<String, JarNode> nodes =
+        Map.of("node 1", network.node(0), "node 2", network.node(1), "node 3", network.node(2));
+    // The first run is the warm-up.
+    load.measure(rate, Benchmarks.SECONDS * 2 / 3);
+    CpuCosts costs = new CpuCosts();
+    for (int round = 0; round < CpuCosts.ROUNDS; round++) {
+      costs.measure(
+          operation,
+          nodes,
+          () -> Benchmarks.requests(load, rate, Benchmarks.SECONDS / CpuCosts.ROUNDS));
+    }
+    costs.print();
   }
 
   /** A node that was down while others wrote so many messages within the last minutes. */

@@ -27,10 +27,19 @@ record Vitals(
   private static final double MIB = 1 << 20;
 
   static Vitals of(JarNode node) throws Exception {
+    return of(node, node.metric("parley_store_memory") / MIB);
+  }
+
+  /** Measures a process that may serve no metrics, such as the store of a cluster. */
+  static Vitals withoutRocksDb(JarNode node) throws Exception {
+    return of(node, Double.NaN);
+  }
+
+  private static Vitals of(JarNode node, double rocksMib) throws Exception {
     return new Vitals(
         liveObjects(node.pid()),
         new ProcessUsage(node.pid()).residentKib().orElseThrow() / 1024.0,
-        node.metric("parley_store_memory") / MIB,
+        rocksMib,
         new File("/proc/" + node.pid() + "/fd").list().length,
         new File("/proc/" + node.pid() + "/task").list().length,
         node.process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3);

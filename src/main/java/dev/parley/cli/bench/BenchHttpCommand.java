@@ -5,6 +5,8 @@ import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadPlan.Mode;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.cli.load.LoadRun;
+import dev.parley.cli.load.LoadTarget;
+import dev.parley.cli.load.RecoveryCost;
 import dev.parley.cli.load.SpawnedNode;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
@@ -14,10 +16,16 @@ import dev.parley.client.WriteConcern;
 import dev.parley.protocol.NodeId;
 import java.io.IOException;
 import java.net.URI;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /** {@code parley bench http}: signed load on a node over HTTP. */
 final class BenchHttpCommand extends Command implements Callable<Integer> {
@@ -36,8 +44,12 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           .byDefault("accepted");
   private final Argument<Integer> connections =
       option("--connections", "N", int.class, "Number of connections.").byDefault("64");
-  private final Argument<Integer> rate =
-      option("--rate", "N", int.class, "Requests per second; 0: as many as possible.")
+  private final Argument<String> rate =
+      option(
+              "--rate",
+              "N,...",
+              String.class,
+              "Requests per second; 0: as many as possible. Several rates are measured in turn, until one fails.")
           .byDefault("0");
   private final Argument<Integer> users =
       option("--users", "N", int.class, "Number of users.").byDefault("1000");
@@ -55,13 +67,6 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           "N",
           int.class,
           "Messages to send first. Default: 50 per chat for reads with --spawn, otherwise 0.");
-  private final Argument<Integer> ceiling =
-      option(
-              "--ceiling",
-              "N",
-              int.class,
-              "At rate 0, the requests to sign in advance for each second.")
-          .byDefault("15000");
   private final Argument<Long> seed =
       option(
               "--seed",
@@ -75,6 +80,8 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           "WHEN",
           String.class,
           "With --spawn: the node's durability, always, interval or never.");
+  private final Argument<Boolean> noTls =
+      flag("--no-tls", "With --spawn: use plain HTTP, as behind a reverse proxy.");
   private final BenchOptions bench = new BenchOptions(this);
 
   BenchHttpCommand() {
@@ -83,32 +90,66 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException, InterruptedException, GeneralSecurityException {
     LoadPlan plan = plan();
+    List<Integer> rates = rates();
+    if (bench.seconds() <= 0 || bench.warmup() < 0) {
+      throw wrongUsage("--seconds must be positive, and --warmup must not be negative");
+    }
     if (!spawn.get()) {
-      load(plan, url.get(), bench.process(), "");
+      NodeId id = peerId(url.get());
+      load(
+          plan, rates, new LoadTarget(url.get(), id, SSLContext.getDefault(), bench.process()), "");
       return 0;
     }
-    try (SpawnedNode node = SpawnedNode.start(bench.jvmFlags(), nodeSettings())) {
-      load(plan, node.url(), OptionalLong.of(node.pid()), node.command());
+    Map<String, String> settings = nodeSettings();
+    try (SpawnedNode node =
+        SpawnedNode.start(SpawnedNode.findLauncher(), bench.jvmFlags(), settings, !noTls.get())) {
+      LoadTarget target =
+          new LoadTarget(
+              node.url(noTls.get() ? "http" : "https"),
+              peerId(node.url("http")),
+              node.certificate().clientContext(),
+              OptionalLong.of(node.pid()));
+      load(plan, rates, target, node.command());
     }
     return 0;
   }
 
-  private void load(LoadPlan plan, URI url, OptionalLong process, String nodeCommand)
+  private void load(LoadPlan plan, List<Integer> rates, LoadTarget target, String nodeCommand)
       throws IOException, InterruptedException {
-    LoadReport report = new LoadRun(plan, url, peerId(url), process, err()).run();
-    BenchReport printed = new BenchReport(plan, report, bench.ownCommand(), nodeCommand);
+    LoadRun load = new LoadRun(plan, target, err());
+    load.prefill();
+    load.warmUp(rates.contains(0) ? 0 : Collections.max(rates), bench.warmup());
+    List<BenchReport.Run> runs = new ArrayList<>();
+    for (int offered : rates) {
+      LoadReport measured = load.measure(offered, bench.seconds());
+      runs.add(new BenchReport.Run(offered, measured, RecoveryCost.measure()));
+      if (measured.failed()) {
+        break;
+      }
+    }
+    BenchReport report =
+        new BenchReport(plan, target, bench.warmup(), runs, bench.ownCommand(), nodeCommand);
     if (bench.json()) {
-      out().println(printed.json().encode());
+      out().println(report.json().encode());
     } else {
-      printed.print(out());
+      report.print(out());
     }
     out().flush();
-    if (report.rateLimited()) {
-      err().println(LoadReport.RATE_LIMITED);
-      err().flush();
+    LoadReport last = runs.get(runs.size() - 1).report();
+    if (last.failed()) {
+      throw new Failure(
+          "requests were refused or unanswered, so there is no valid rate"
+              + (last.rateLimited() ? ". " + LoadReport.RATE_LIMITED : ""));
     }
+  }
+
+  private List<Integer> rates() {
+    if (!rate.get().matches("\\d{1,8}(,\\d{1,8})*")) {
+      throw wrongUsage("--rate takes numbers such as 500 or 500,1000,0, not " + rate.get());
+    }
+    return Stream.of(rate.get().split(",")).map(Integer::valueOf).toList();
   }
 
   private static NodeId peerId(URI url) {
@@ -131,10 +172,6 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           mode.get(),
           concern.get(),
           connections.get(),
-          rate.get(),
-          ceiling.get(),
-          bench.seconds(),
-          bench.warmup(),
           users.get(),
           chats.get(),
           size.get(),
@@ -154,14 +191,14 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
         : 0;
   }
 
-  private List<String> nodeSettings() {
+  private Map<String, String> nodeSettings() {
     // The node's rate limits are off, since they would limit the result. --set comes later and can
     // set them.
-    List<String> all = new ArrayList<>(LoadReport.LIMITS_OFF);
+    Map<String, String> all = new HashMap<>(LoadReport.LIMITS_OFF);
     if (durability.get() != null) {
-      all.add("PARLEY_STORE_DURABILITY=" + durability.get());
+      all.put("PARLEY_STORE_DURABILITY", durability.get());
     }
-    bench.addSettings(all::add);
+    bench.addSettings(all);
     return all;
   }
 }

@@ -3,8 +3,8 @@ package dev.parley.cli.bench;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The options that all benchmarks share: their duration, and the process that they measure. */
@@ -21,7 +21,7 @@ public final class BenchOptions {
   public BenchOptions(Command command) {
     this.command = command;
     command.spec().usageMessage().showDefaultValues(true).sortOptions(false);
-    seconds = command.option("--seconds", "N", int.class, "Seconds to measure.").byDefault("10");
+    seconds = command.option("--seconds", "N", int.class, "Seconds to measure.").byDefault("60");
     warmup =
         command
             .option(
@@ -35,7 +35,7 @@ public final class BenchOptions {
             "--jvm",
             "FLAGS",
             String.class,
-            "With --spawn: the node's JVM flags, separated by spaces.");
+            "With --spawn: JVM flags to add to the launcher's, separated by spaces.");
     settings =
         command.repeatableOption(
             "--set",
@@ -67,19 +67,18 @@ public final class BenchOptions {
     return pid.get() == null ? OptionalLong.empty() : OptionalLong.of(pid.get());
   }
 
-  public List<String> jvmFlags() {
-    return jvm.get() == null || jvm.get().isBlank()
-        ? List.of()
-        : List.of(jvm.get().strip().split("\\s+"));
+  public String jvmFlags() {
+    return jvm.get() == null ? "" : jvm.get();
   }
 
-  /** Passes on each setting of the spawned node. */
-  public void addSettings(Consumer<String> environment) {
+  /** Adds the values of {@code --set} to the environment of the spawned node. */
+  public void addSettings(Map<String, String> environment) {
     for (String setting : settings.get()) {
       if (!setting.startsWith("PARLEY_") || setting.indexOf('=') < 0) {
         throw command.wrongUsage("--set takes PARLEY_NAME=VALUE, not " + setting);
       }
-      environment.accept(setting);
+      String[] parts = setting.split("=", 2);
+      environment.put(parts[0], parts[1]);
     }
   }
 

@@ -1,14 +1,85 @@
 package dev.parley.cli.load;
 
 import dev.parley.cli.load.LoadPlan.Mode;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** The result of a benchmark, with everything needed to repeat it. */
-public record BenchReport(LoadPlan plan, LoadReport report, String command, String nodeCommand) {
+public record BenchReport(
+    LoadPlan plan,
+    LoadTarget target,
+    int warmup,
+    List<Run> runs,
+    String command,
+    String nodeCommand) {
 
-  /** Prints it for people. */
+  /**
+   * The measurement at one rate.
+   *
+   * @param rate the offered requests a second; 0 for as many as possible
+   * @param recoveryMicros see {@link RecoveryCost}
+   */
+  public record Run(int rate, LoadReport report, double recoveryMicros) {
+
+    private Optional<Double> recoveriesPerRequest() {
+      return report.nodeMicros().map(micros -> micros / recoveryMicros);
+    }
+
+    private void print(PrintWriter out) {
+      out.println();
+      out.println(
+          "offered      " + (rate == 0 ? "as fast as answered" : rate + "/s at fixed times"));
+      out.println("answers      " + report.statuses());
+      if (report.failed()) {
+        report
+            .failures()
+            .forEach((cause, count) -> out.printf("failed       %s: %,d%n", cause, count));
+        return;
+      }
+      Samples rates = report.throughput();
+      out.printf(
+          "throughput   median %,.0f/s, range %,.0f to %,.0f (%d intervals, %.0f s in all)%n",
+          rates.median(), rates.min(), rates.max(), rates.values().size(), report.seconds());
+      report.latency().print(out);
+      out.printf("answer size  %,d bytes on average%n", report.meanBodyBytes());
+      report.printUsage(out, "request");
+      recoveriesPerRequest()
+          .ifPresent(
+              ratio ->
+                  out.printf(
+                      "node cost    %.1f signature recoveries a request (one takes %.0f µs)%n",
+                      ratio, recoveryMicros));
+    }
+
+    private JsonObject json() {
+      JsonObject statuses = new JsonObject();
+      report.statuses().forEach((status, count) -> statuses.put(Integer.toString(status), count));
+      JsonObject json = JsonObject.of("rate", rate, "statuses", statuses);
+      if (report.failed()) {
+        return json.put("failures", new JsonObject(new TreeMap<String, Object>(report.failures())));
+      }
+      Samples rates = report.throughput();
+      json.put(
+              "requests_per_second",
+              new JsonObject()
+                  .put("median", rates.median())
+                  .put("min", rates.min())
+                  .put("max", rates.max())
+                  .put("intervals", new JsonArray(rates.values())))
+          .put("mean_body_bytes", report.meanBodyBytes())
+          .put("recovery_us", recoveryMicros);
+      recoveriesPerRequest().ifPresent(ratio -> json.put("recoveries_per_request", ratio));
+      report.addTo(json, "request");
+      return json;
+    }
+  }
+
+  /** Prints the report as text. */
   public void print(PrintWriter out) {
     out.println("machine      " + BenchMachine.here());
     out.println("command      " + command);
@@ -16,50 +87,34 @@ public record BenchReport(LoadPlan plan, LoadReport report, String command, Stri
       out.println("node         " + nodeCommand);
     }
     out.println("load         " + load());
-    out.println("warm-up      " + plan.warmup() + " s before it");
-    out.printf("throughput   %,.0f/s over %.1f s%n", report.perSecond(), report.seconds());
-    report.latency().print(out);
-    out.println("answers      " + report.statuses() + ", none to " + report.unanswered());
-    out.printf("answer size  %,d bytes on average%n", report.meanBodyBytes());
-    report.printUsage(out, "request");
-    if (report.early()) {
-      out.println("note         the prepared requests ran out early: --ceiling prepares more");
-    }
+    out.println("warm-up      " + warmup + " s");
+    runs.forEach(run -> run.print(out));
   }
 
   private String load() {
-    String pace = plan.rate() == 0 ? "as fast as answered" : plan.rate() + "/s at fixed times";
     String mode = plan.mode().name().toLowerCase(Locale.ROOT);
     if (plan.mode() == Mode.WRITES || plan.mode() == Mode.MIXED) {
       mode += " " + plan.concern().name().toLowerCase(Locale.ROOT);
     }
-    return mode + ", " + plan.connections() + " connections, " + pace;
+    return "%s, %d connections, HTTP/1.1 %s TLS"
+        .formatted(mode, plan.connections(), target.usesTls() ? "over" : "without");
   }
 
-  /** Returns it as JSON, for scripts. */
+  /** Returns the report as JSON, for scripts. */
   public JsonObject json() {
     BenchMachine machine = BenchMachine.here();
-    JsonObject statuses = new JsonObject();
-    report.statuses().forEach((status, count) -> statuses.put(Integer.toString(status), count));
-    JsonObject json =
-        new JsonObject()
-            .put(
-                "machine",
-                new JsonObject()
-                    .put("cores", machine.cores())
-                    .put("model", machine.model())
-                    .put("system", machine.system())
-                    .put("jdk", machine.jdk()))
-            .put("command", command)
-            .put("node_command", nodeCommand)
-            .put("load", load())
-            .put("warmup_seconds", plan.warmup())
-            .put("requests_per_second", report.perSecond())
-            .put("statuses", statuses)
-            .put("unanswered", report.unanswered())
-            .put("mean_body_bytes", report.meanBodyBytes())
-            .put("ran_out_early", report.early());
-    report.addTo(json, "request");
-    return json;
+    return new JsonObject()
+        .put(
+            "machine",
+            new JsonObject()
+                .put("cores", machine.cores())
+                .put("model", machine.model())
+                .put("system", machine.system())
+                .put("jdk", machine.jdk()))
+        .put("command", command)
+        .put("node_command", nodeCommand)
+        .put("load", load())
+        .put("warmup_seconds", warmup)
+        .put("runs", new JsonArray(runs.stream().map(Run::json).toList()));
   }
 }

@@ -1,7 +1,9 @@
 package dev.parley.cli.load;
 
+import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** Counts responses and records latencies, measured from the time at which each request was due. */
@@ -10,14 +12,16 @@ public final class LatencyRecorder {
   private static final long LONGEST_MICROS = 120_000_000;
   private static final int DIGITS = 3;
   private static final int STATUSES = 1_000;
+  private static final int INTERVALS = 6;
 
   private final Histogram micros = new Histogram(LONGEST_MICROS, DIGITS);
   private final long[] byStatus = new long[STATUSES];
+  private final SortedMap<String, Long> failures = new TreeMap<>();
 
   private long from = Long.MIN_VALUE;
   private long to = Long.MAX_VALUE;
   private long inWindow;
-  private long successes;
+  private long[] successes = new long[0];
   private long allSuccesses;
   private long unanswered;
   private long bytes;
@@ -26,14 +30,18 @@ public final class LatencyRecorder {
   public void measure(long fromNanos, long toNanos) {
     from = fromNanos;
     to = toNanos;
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(to - from);
+    successes = new long[(int) Math.max(1, Math.min(INTERVALS, seconds))];
   }
 
-  public void answered(long due, long now, int status, long bodyBytes) {
+  public void answered(long due, long now, int status, String errorCode, long bodyBytes) {
     boolean success = status >= 200 && status < 300;
     allSuccesses += success ? 1 : 0;
     if (now >= from && now < to) {
       inWindow++;
-      successes += success ? 1 : 0;
+      if (success && successes.length > 0) {
+        successes[(int) ((now - from) * successes.length / (to - from))]++;
+      }
     }
     if (due < from || due >= to) {
       return;
@@ -42,12 +50,15 @@ public final class LatencyRecorder {
     bytes += bodyBytes;
     if (success) {
       micros.recordValue(Math.min(LONGEST_MICROS, Math.max(0, (now - due) / 1_000)));
+    } else {
+      failures.merge((status + " " + errorCode).strip(), 1L, Long::sum);
     }
   }
 
   public void unanswered(long due) {
     if (due >= from && due < to) {
       unanswered++;
+      failures.merge("unanswered", 1L, Long::sum);
     }
   }
 
@@ -56,9 +67,17 @@ public final class LatencyRecorder {
     return inWindow;
   }
 
-  /** Requests answered with 2xx within the window. */
-  long successes() {
-    return successes;
+  /** Responses with 2xx per second, in each of up to six equal intervals of the window. */
+  Samples throughput() {
+    return new Samples(
+        Arrays.stream(successes)
+            .mapToObj(count -> count * 1e9 * successes.length / (to - from))
+            .toList());
+  }
+
+  /** Counts the refused requests by status and error code, and the unanswered ones. */
+  SortedMap<String, Long> failures() {
+    return new TreeMap<>(failures);
   }
 
   /** Requests answered with 2xx, inside or outside the window. */

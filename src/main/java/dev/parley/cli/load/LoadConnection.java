@@ -19,25 +19,38 @@ final class LoadConnection {
   /** When each request in flight was due, the oldest at {@code first}. */
   private final long[] due;
 
+  /** Null for plain HTTP. */
+  private final TlsCodec tls;
+
   private int first;
   private int inFlight;
   private ByteBuffer unwritten;
 
-  private LoadConnection(SocketChannel channel, SelectionKey key, int depth) {
+  private LoadConnection(SocketChannel channel, SelectionKey key, TlsCodec tls, int depth) {
+    this.tls = tls;
     this.channel = channel;
     this.key = key;
     due = new long[depth];
   }
 
-  static LoadConnection open(InetSocketAddress target, Selector selector, int depth)
-      throws IOException {
-    SocketChannel channel = SocketChannel.open(target);
-    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    channel.configureBlocking(false);
-    SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-    LoadConnection connection = new LoadConnection(channel, key, depth);
-    key.attach(connection);
-    return connection;
+  static LoadConnection open(LoadTarget target, Selector selector, int depth) throws IOException {
+    SocketChannel channel =
+        SocketChannel.open(new InetSocketAddress(target.url().getHost(), target.port()));
+    try {
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      TlsCodec tls = target.usesTls() ? new TlsCodec(target) : null;
+      if (tls != null) {
+        tls.handshake(channel.socket());
+      }
+      channel.configureBlocking(false);
+      SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
+      LoadConnection connection = new LoadConnection(channel, key, tls, depth);
+      key.attach(connection);
+      return connection;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
   }
 
   boolean hasRoom() {
@@ -50,7 +63,8 @@ final class LoadConnection {
 
   void send(byte[] request, long dueNanos) throws IOException {
     due[(first + inFlight++) % due.length] = dueNanos;
-    ByteBuffer bytes = ByteBuffer.wrap(request);
+    ByteBuffer bytes =
+        tls == null ? ByteBuffer.wrap(request) : tls.encrypt(ByteBuffer.wrap(request));
     channel.write(bytes);
     if (bytes.hasRemaining()) {
       unwritten = bytes;
@@ -72,23 +86,20 @@ final class LoadConnection {
   /** Reads the available bytes; false if the node closed the connection. */
   boolean read(ByteBuffer buffer, LatencyRecorder recorder) throws IOException {
     buffer.clear();
-    int count = channel.read(buffer);
-    if (count < 0) {
-      return false;
-    }
+    boolean open = tls == null ? channel.read(buffer) >= 0 : tls.read(channel, buffer);
     long now = System.nanoTime();
     buffer.flip();
     parser.feed(
         buffer,
-        (status, bytes) -> {
+        (status, errorCode, bytes) -> {
           if (inFlight == 0) {
             throw new ResponseParser.NotHttp("an answer came that nobody asked for");
           }
-          recorder.answered(due[first], now, status, bytes);
+          recorder.answered(due[first], now, status, errorCode, bytes);
           first = (first + 1) % due.length;
           inFlight--;
         });
-    return true;
+    return open && !parser.isFinished();
   }
 
   /** Closes the connection, and counts the requests in flight as unanswered. */

@@ -1,7 +1,6 @@
 package dev.parley.cli.load;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
@@ -26,28 +25,27 @@ final class LoadLoop implements AutoCloseable {
   private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long NAP_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
-  private static final int MAX_RECONNECTS = 1_000;
 
-  private final InetSocketAddress target;
+  private final LoadTarget target;
   private final RequestSupply supply;
   private final LatencyRecorder recorder;
   private final int depth;
   private final Selector selector = Selector.open();
   private final List<LoadConnection> connections = new ArrayList<>();
   private final Deque<LoadConnection> idle = new ArrayDeque<>();
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER);
+  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
 
   private long start;
+  private long end;
   private double nanosPerRequest;
   private long sent;
-  private int reconnects;
   private ResponseParser.NotHttp notHttp;
 
   /**
    * @param depth how many requests may be in flight on one connection
    */
   LoadLoop(
-      InetSocketAddress target,
+      LoadTarget target,
       int connectionCount,
       int depth,
       RequestSupply supply,
@@ -57,8 +55,13 @@ final class LoadLoop implements AutoCloseable {
     this.supply = supply;
     this.recorder = recorder;
     this.depth = depth;
-    for (int i = 0; i < connectionCount; i++) {
-      connect();
+    try {
+      for (int i = 0; i < connectionCount; i++) {
+        connect();
+      }
+    } catch (IOException e) {
+      close();
+      throw e;
     }
   }
 
@@ -69,32 +72,37 @@ final class LoadLoop implements AutoCloseable {
   }
 
   /**
-   * Sends until {@code end} or until the supply is exhausted, then waits for the requests in
-   * flight.
+   * Sends until {@code endNanos}, or until no request or no connection is left. Then waits for the
+   * outstanding requests.
    *
    * @param rate requests a second, 0 for as fast as the node answers
-   * @param tick called about every second, and when the last request was sent
-   * @return when the last request was sent
+   * @param tick called about every second, and at the end
    */
-  long run(long startNanos, long end, int rate, Runnable tick) throws IOException {
+  void run(long startNanos, long endNanos, int rate, Runnable tick) throws IOException {
     start = startNanos;
+    end = endNanos;
     nanosPerRequest = rate == 0 ? 0 : 1e9 / rate;
     long nextTick = startNanos;
     long now = System.nanoTime();
-    while (now < end && !supply.exhausted()) {
-      boolean starved = send(now);
-      await(starved, now);
+    while (now < end && !supply.exhausted() && !connections.isEmpty()) {
+      await(send(now), now);
       now = System.nanoTime();
       if (now >= nextTick) {
         tick.run();
         nextTick = now + TimeUnit.SECONDS.toNanos(1);
       }
     }
-    long stopped = System.nanoTime();
     tick.run();
-    chargeBacklog(Math.min(stopped, end));
-    drain(stopped + DRAIN_NANOS);
-    return stopped;
+    long deadline = now + DRAIN_NANOS;
+    while (hasBacklog() && now < deadline && !connections.isEmpty()) {
+      await(send(end - 1), now);
+      now = System.nanoTime();
+    }
+    // Without this, a stalled node would look fast.
+    for (; hasBacklog(); sent++) {
+      recorder.unanswered(due(sent));
+    }
+    drain(deadline);
   }
 
   /** Sends the requests that are due; true if the supply could not keep up. */
@@ -140,9 +148,6 @@ final class LoadLoop implements AutoCloseable {
     if (notHttp != null) {
       throw notHttp;
     }
-    if (connections.isEmpty()) {
-      throw new IOException("the node has closed all connections and takes no more");
-    }
   }
 
   private void ready(SelectionKey key) {
@@ -168,23 +173,16 @@ final class LoadLoop implements AutoCloseable {
     idle.remove(connection);
     connections.remove(connection);
     connection.close(recorder);
-    if (reconnects++ < MAX_RECONNECTS) {
-      try {
-        connect();
-      } catch (IOException e) {
-        // The node accepts no connections now; the run continues with the remaining ones.
-      }
+    try {
+      connect();
+    } catch (IOException e) {
+      // The node accepts no connections now; the run continues with the remaining ones.
     }
   }
 
-  /** Counts due but unsent requests as unanswered; otherwise a stalled node would look fast. */
-  private void chargeBacklog(long until) {
-    if (nanosPerRequest == 0 || supply.exhausted()) {
-      return;
-    }
-    for (; due(sent) < until; sent++) {
-      recorder.unanswered(due(sent));
-    }
+  /** Whether requests that were due before the end are still unsent. */
+  private boolean hasBacklog() {
+    return nanosPerRequest > 0 && due(sent) < end;
   }
 
   private void drain(long deadline) throws IOException {

@@ -7,8 +7,6 @@ import dev.parley.client.WriteConcern;
  *
  * @param concern what sends wait for
  * @param connections kept alive at once
- * @param rate requests a second at fixed times; 0 sends as fast as answers arrive
- * @param ceiling at rate 0, how many requests a second to prepare
  * @param users the number of users
  * @param chats how many dialogs of theirs are filled and read
  * @param size of a message in bytes
@@ -21,10 +19,6 @@ public record LoadPlan(
     Mode mode,
     WriteConcern concern,
     int connections,
-    int rate,
-    int ceiling,
-    int seconds,
-    int warmup,
     int users,
     int chats,
     int size,
@@ -53,11 +47,9 @@ public record LoadPlan(
 
   public LoadPlan {
     positive(connections, "--connections");
-    positive(seconds, "--seconds");
-    positive(ceiling, "--ceiling");
     positive(chats, "--chats");
     positive(size, "--size");
-    require(rate >= 0 && warmup >= 0 && prefill >= 0, "a number is negative");
+    require(prefill >= 0, "--prefill must not be negative");
     require(users >= 2, "--users must be at least 2");
     require(
         mode != Mode.INBOX || users > INBOX_LINES,

@@ -2,15 +2,16 @@ package dev.parley.cli.load;
 
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * What a run measured.
  *
  * @param seconds that the measured window took
- * @param perSecond successful answers a second
+ * @param throughput successful answers a second, in each interval
  * @param statuses how many requests got which HTTP status
  * @param unanswered requests that got no answer, or were due and never sent
  * @param meanBodyBytes of an answer
@@ -19,11 +20,11 @@ import java.util.SortedMap;
  * @param ownMicros CPU time of the load generator per request
  * @param residentKib memory of the node at the end
  * @param peakKib peak memory of the node
- * @param early whether the prepared requests ran out before the time was up
+ * @param failures the refused and unanswered requests, by cause
  */
 public record LoadReport(
     double seconds,
-    double perSecond,
+    Samples throughput,
     SortedMap<Integer, Long> statuses,
     long unanswered,
     long meanBodyBytes,
@@ -32,20 +33,26 @@ public record LoadReport(
     Optional<Double> ownMicros,
     Optional<Long> residentKib,
     Optional<Long> peakKib,
-    boolean early) {
+    SortedMap<String, Long> failures) {
 
   /** The environment in which a node has no rate limits. */
-  public static final List<String> LIMITS_OFF =
-      List.of(
-          "PARLEY_HTTP_LIMITS_ADDRESS_RATE=0",
-          "PARLEY_HTTP_LIMITS_IP_RATE=0",
-          "PARLEY_HTTP_LIMITS_IP_MB_PER_DAY=0");
+  public static final Map<String, String> LIMITS_OFF =
+      Map.of(
+          "PARLEY_HTTP_LIMITS_ADDRESS_RATE",
+          "0",
+          "PARLEY_HTTP_LIMITS_IP_RATE",
+          "0",
+          "PARLEY_HTTP_LIMITS_IP_MB_PER_DAY",
+          "0");
 
   /** What to do about status 429. */
   public static final String RATE_LIMITED =
       "The node's rate limits were hit: raise http.limits.address_rate, ip_rate and ip_mb_per_day, or"
           + " start it with "
-          + String.join(" ", LIMITS_OFF);
+          + LIMITS_OFF.keySet().stream()
+              .sorted()
+              .map(name -> name + "=0")
+              .collect(Collectors.joining(" "));
 
   private static final int TOO_MANY_REQUESTS = 429;
 
@@ -62,7 +69,7 @@ public record LoadReport(
   }
 
   public static LoadReport of(
-      LatencyRecorder recorder, double seconds, CpuWindow node, CpuWindow self, boolean early) {
+      LatencyRecorder recorder, double seconds, CpuWindow node, CpuWindow self) {
     Latency latency =
         new Latency(
             recorder.percentile(50),
@@ -72,7 +79,7 @@ public record LoadReport(
             recorder.max());
     return new LoadReport(
         seconds,
-        recorder.successes() / seconds,
+        recorder.throughput(),
         recorder.statuses(),
         recorder.unansweredCount(),
         recorder.meanBodyBytes(),
@@ -81,7 +88,7 @@ public record LoadReport(
         self.microsPerRequest(),
         node.usage().flatMap(ProcessUsage::residentKib),
         node.usage().flatMap(ProcessUsage::peakKib),
-        early);
+        recorder.failures());
   }
 
   /**
@@ -124,5 +131,15 @@ public record LoadReport(
   /** Whether the run hit the node's rate limits. */
   public boolean rateLimited() {
     return statuses.containsKey(TOO_MANY_REQUESTS);
+  }
+
+  /** Whether a request failed, or none was answered. The other figures are then misleading. */
+  public boolean failed() {
+    return !failures.isEmpty() || statuses.isEmpty();
+  }
+
+  /** The number of requests that were answered with 2xx. */
+  public long succeeded() {
+    return statuses.headMap(300).values().stream().mapToLong(Long::longValue).sum();
   }
 }

@@ -4,7 +4,6 @@ import dev.parley.client.Author;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Signed;
 import java.nio.charset.StandardCharsets;
@@ -13,14 +12,6 @@ import java.util.SplittableRandom;
 
 /** Whole signed HTTP requests as bytes, so that the run itself has only to write them. */
 final class RequestBytes {
-
-  /**
-   * Requests are dated this far into the future. They are valid at once and for 50 s, which is long
-   * enough to sign all requests before the run starts.
-   */
-  static final long SIGNED_AHEAD_MS = Limits.REQUEST_WINDOW_MS - 8_000;
-
-  static final long GOOD_FOR_MS = SIGNED_AHEAD_MS + Limits.REQUEST_WINDOW_MS - 2_000;
 
   private static final byte[] NO_BODY = new byte[0];
   private static final char[] LETTERS =
@@ -48,7 +39,10 @@ final class RequestBytes {
     Bytes control = binary ? randomBytes(random) : Bytes.EMPTY;
     int type = binary ? BINARY_TYPE : 0;
     Signed signed =
-        from.record(now(), unsigned -> Message.dialog(to, type, text, control, unsigned)).signed();
+        from.record(
+                System.currentTimeMillis(),
+                unsigned -> Message.dialog(to, type, text, control, unsigned))
+            .signed();
     String path = "/dialogs/" + to + (binary ? "/control" : "/messages");
     String body =
         binary
@@ -67,7 +61,8 @@ final class RequestBytes {
   }
 
   private byte[] get(Author user, String path) {
-    return request("GET", path, user.request("GET", path, now(), NO_BODY), null);
+    return request(
+        "GET", path, user.request("GET", path, System.currentTimeMillis(), NO_BODY), null);
   }
 
   private byte[] request(String method, String path, Signed signed, String body) {
@@ -111,9 +106,5 @@ final class RequestBytes {
 
   private static String base64(Bytes bytes) {
     return Base64.getEncoder().encodeToString(bytes.view());
-  }
-
-  private static long now() {
-    return System.currentTimeMillis() + SIGNED_AHEAD_MS;
   }
 }

@@ -7,17 +7,20 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads just enough of HTTP/1.1 answers: the status and where each ends. Bodies are counted,
- * decompressed if necessary, and dropped.
+ * Reads just enough of HTTP/1.1 answers: the status, the error code and where each ends. Bodies are
+ * counted, decompressed if necessary, and dropped.
  */
 final class ResponseParser {
 
   /** Receives each parsed response. */
   interface Sink {
-    void answered(int status, long bodyBytes);
+    /** The error code is empty unless the body is an error of the API. */
+    void answered(int status, String errorCode, long bodyBytes);
   }
 
   /** The peer does not speak the HTTP that is expected here. */
@@ -33,15 +36,20 @@ final class ResponseParser {
   private static final String LENGTH = "\r\ncontent-length:";
   private static final String GZIP = "\r\ncontent-encoding: gzip\r\n";
   private static final int MAX_GZIP_BYTES = 8 << 20;
+  private static final int MAX_ERROR_BYTES = 16 * 1024;
+  private static final String CLOSE = "\r\nconnection: close\r\n";
+  private static final Pattern ERROR_CODE = Pattern.compile("\"code\":\"([a-z_]{1,64})\"");
 
   private final byte[] head = new byte[MAX_HEAD];
   private int headLength;
   private int status;
   private long bodyLength;
   private long bodyLeft = -1;
+  private boolean compressed;
+  private boolean closing;
 
-  /** The body so far, null if it is not compressed. */
-  private ByteBuffer gzipped;
+  /** The body so far, null unless it is compressed or an error. */
+  private ByteBuffer body;
 
   /** Consumes all of {@code in} and reports each answer that ends in it. */
   void feed(ByteBuffer in, Sink sink) {
@@ -50,19 +58,32 @@ final class ResponseParser {
         return;
       }
       int skipped = (int) Math.min(bodyLeft, in.remaining());
-      if (gzipped != null) {
-        gzipped.put(in.slice(in.position(), skipped));
+      if (body != null) {
+        body.put(in.slice(in.position(), skipped));
       }
       in.position(in.position() + skipped);
       bodyLeft -= skipped;
       if (bodyLeft == 0) {
         bodyLeft = -1;
-        if (gzipped != null) {
-          decompress(gzipped.array());
+        if (compressed) {
+          decompress(body.array());
         }
-        sink.answered(status, bodyLength);
+        sink.answered(status, errorCode(), bodyLength);
       }
     }
+  }
+
+  /** Whether the server has sent the last response of this connection. */
+  boolean isFinished() {
+    return closing && bodyLeft < 0;
+  }
+
+  private String errorCode() {
+    if (body == null || compressed) {
+      return "";
+    }
+    Matcher code = ERROR_CODE.matcher(new String(body.array(), StandardCharsets.UTF_8));
+    return code.find() ? code.group(1) : "";
   }
 
   /** Fails unless the body has the length and the checksum that it claims. */
@@ -112,11 +133,13 @@ final class ResponseParser {
     }
     bodyLength = bodiless ? 0 : number(text, length + LENGTH.length());
     bodyLeft = status < 200 ? -1 : bodyLength;
-    boolean compressed = !bodiless && lower.contains(GZIP);
+    closing = lower.contains(CLOSE);
+    compressed = !bodiless && lower.contains(GZIP);
     if (compressed && bodyLength > MAX_GZIP_BYTES) {
       throw new NotHttp("a compressed answer is longer than " + MAX_GZIP_BYTES + " bytes");
     }
-    gzipped = compressed ? ByteBuffer.allocate((int) bodyLength) : null;
+    boolean isError = status >= 400 && bodyLength <= MAX_ERROR_BYTES;
+    body = compressed || isError ? ByteBuffer.allocate((int) bodyLength) : null;
   }
 
   private static long number(String text, int from) {

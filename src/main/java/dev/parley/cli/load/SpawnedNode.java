@@ -2,16 +2,19 @@ package dev.parley.cli.load;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A temporary node for one run: a child process with a temporary data directory. */
@@ -24,17 +27,17 @@ public final class SpawnedNode implements AutoCloseable {
   private final Process process;
   private final Path directory;
   private final Thread atExit = new Thread(this::destroy);
-  private final List<String> command;
-  private final URI url;
+  private final TemporaryCertificate certificate;
+  private final String readyLine;
 
-  private SpawnedNode(Process process, Path directory, List<String> command, String role)
+  private SpawnedNode(Process process, Path directory, TemporaryCertificate certificate)
       throws IOException {
     this.process = process;
     this.directory = directory;
-    this.command = command;
+    this.certificate = certificate;
     Runtime.getRuntime().addShutdownHook(atExit);
     try {
-      this.url = awaitReady(" " + role + "=");
+      this.readyLine = awaitReady();
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -42,67 +45,73 @@ public final class SpawnedNode implements AutoCloseable {
   }
 
   /**
-   * Starts {@code java -jar <this jar> node} and waits for its ready line.
+   * Starts a node through the launcher, and waits for its ready line.
    *
-   * @param jvmFlags for the child
-   * @param settings {@code PARLEY_…} variables of its environment
+   * @param jvmFlags are appended to the inherited {@code JAVA_OPTS}
+   * @param settings {@code PARLEY_…} variables of the node's environment
+   * @param tls whether the node also serves HTTPS
    */
-  public static SpawnedNode start(List<String> jvmFlags, List<String> settings) throws IOException {
-    return start(jar(), jvmFlags, settings, List.of(), "http");
-  }
-
-  /** Starts a jar as a node with a single role; {@link #url} is the address of that role. */
   public static SpawnedNode start(
-      Path jar, List<String> jvmFlags, List<String> settings, String role) throws IOException {
-    return start(jar, jvmFlags, settings, List.of("--roles", role), role);
-  }
-
-  private static SpawnedNode start(
-      Path jar, List<String> jvmFlags, List<String> settings, List<String> nodeFlags, String role)
+      Path launcher, String jvmFlags, Map<String, String> settings, boolean tls)
       throws IOException {
     Path directory = Files.createTempDirectory("parley-bench");
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmFlags);
-    command.addAll(List.of("-jar", jar.toString(), "node"));
-    command.addAll(List.of("--data", directory.resolve("data").toString()));
-    command.addAll(List.of("--http", "127.0.0.1:0"));
-    command.addAll(nodeFlags);
-    ProcessBuilder builder = new ProcessBuilder(command);
+    TemporaryCertificate certificate = TemporaryCertificate.create(directory);
+    String data = directory.resolve("data").toString();
+    ProcessBuilder builder =
+        new ProcessBuilder(launcher.toString(), "node", "--data", data, "--http", "127.0.0.1:0")
+            .redirectError(directory.resolve("stderr").toFile());
+    Map<String, String> environment = builder.environment();
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    environment.merge("JAVA_OPTS", jvmFlags, (inherited, own) -> inherited + " " + own);
     // Another node may run on this machine.
-    builder.environment().put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
-    builder.redirectError(directory.resolve("stderr").toFile());
-    for (String setting : settings) {
-      int equals = setting.indexOf('=');
-      builder.environment().put(setting.substring(0, equals), setting.substring(equals + 1));
+    environment.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
+    if (tls) {
+      environment.putAll(certificate.nodeSettings());
     }
-    return new SpawnedNode(builder.start(), directory, List.copyOf(command), role);
+    environment.putAll(settings);
+    return new SpawnedNode(builder.start(), directory, certificate);
   }
 
-  private static Path jar() {
-    try {
-      Path code =
-          Path.of(SpawnedNode.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      if (Files.isRegularFile(code)) {
-        return code;
+  /**
+   * Returns the running file if it is the launcher, or else the launcher beside the running jar.
+   */
+  public static Path findLauncher() throws IOException {
+    URL code = SpawnedNode.class.getProtectionDomain().getCodeSource().getLocation();
+    return findLauncher(Path.of(URI.create(code.toString())));
+  }
+
+  static Path findLauncher(Path running) throws IOException {
+    Path sibling = running.resolveSibling("parley");
+    for (Path file : List.of(running, sibling)) {
+      if (isScript(file)) {
+        return file;
       }
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
     }
-    throw new IllegalArgumentException("--spawn starts the jar, and this does not run from one");
+    throw new IOException(
+        "--spawn needs the launcher, but there is no executable script at "
+            + sibling
+            + ". Put it there, or start a node and use --node");
   }
 
-  private URI awaitReady(String name) throws IOException {
+  private static boolean isScript(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return in.read() == '#' && in.read() == '!';
+    }
+  }
+
+  private String awaitReady() throws IOException {
     Thread watchdog = new Thread(this::destroyIfLate, "bench-node-start");
     watchdog.setDaemon(true);
     watchdog.start();
     BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
     for (String line = out.readLine(); line != null; line = out.readLine()) {
-      int address = line.indexOf(name);
-      if (line.startsWith(READY) && address > 0) {
+      if (line.startsWith(READY)) {
         watchdog.interrupt();
         discardOutput(out);
-        return URI.create(line.substring(address + name.length()).split(" ", 2)[0]);
+        return line;
       }
     }
     throw new IOException("the node did not start: " + lastWords());
@@ -138,24 +147,26 @@ public final class SpawnedNode implements AutoCloseable {
     return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1);
   }
 
-  public URI url() {
-    return url;
+  /** Returns the URL of a listener in the ready line, such as {@code http} or {@code https}. */
+  public URI url(String listener) throws IOException {
+    Matcher field = Pattern.compile(" " + listener + "=(\\S+)").matcher(readyLine);
+    if (!field.find()) {
+      throw new IOException("the node does not serve " + listener);
+    }
+    return URI.create(field.group(1));
+  }
+
+  public TemporaryCertificate certificate() {
+    return certificate;
   }
 
   public long pid() {
     return process.pid();
   }
 
-  /** The child's command line. */
+  /** Returns the Java command that the launcher has chosen; empty if the system hides it. */
   public String command() {
-    return String.join(" ", command);
-  }
-
-  /** The current size of its data directory. */
-  public long diskBytes() throws IOException {
-    try (Stream<Path> files = Files.walk(directory.resolve("data"))) {
-      return files.mapToLong(file -> file.toFile().isFile() ? file.toFile().length() : 0).sum();
-    }
+    return process.info().commandLine().orElse("");
   }
 
   @Override

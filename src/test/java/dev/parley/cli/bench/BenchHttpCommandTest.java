@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class BenchHttpCommandTest {
@@ -35,7 +37,7 @@ class BenchHttpCommandTest {
 
   private static Result bench(ApiNode target, String... words) {
     List<String> all = new ArrayList<>(List.of("bench", "http", "--seconds", "1"));
-    all.addAll(List.of("--warmup", "0", "--connections", "4", "--ceiling", "1000"));
+    all.addAll(List.of("--warmup", "0", "--connections", "4"));
     all.addAll(List.of("--chats", "10", "--node", target.url().toString()));
     all.addAll(List.of(words));
     if (!all.contains("--users")) {
@@ -49,7 +51,11 @@ class BenchHttpCommandTest {
     all.add("--json");
     Result result = bench(node, all.toArray(String[]::new));
     assertThat(result.code()).as(result.err()).isZero();
-    return new JsonObject(result.out());
+    return run(result, 0);
+  }
+
+  private static JsonObject run(Result result, int index) {
+    return new JsonObject(result.out()).getJsonArray("runs").getJsonObject(index);
   }
 
   private static long answers(JsonObject report, String status) {
@@ -61,15 +67,21 @@ class BenchHttpCommandTest {
   void accepted_writes_are_counted() {
     JsonObject report = measured("--mode", "writes");
     assertThat(answers(report, "202")).isPositive();
-    assertThat(report.getLong("unanswered")).isZero();
-    assertThat(report.getString("command")).startsWith("parley bench http --seconds 1");
+    assertThat(report.getJsonObject("requests_per_second").fieldNames())
+        .contains("median", "min", "max");
   }
 
   @Test
-  void committed_writes_at_a_rate_are_counted() {
-    JsonObject report = measured("--mode", "writes", "--wait", "committed", "--rate", "100");
-    // On a busy machine, some requests that were due are not sent before the time is up.
-    assertThat(answers(report, "201") + report.getLong("unanswered")).isBetween(95L, 105L);
+  void several_rates_are_measured_in_turn() {
+    Result result = bench(node, "--wait", "committed", "--rate", "20,50", "--json");
+    assertThat(answers(run(result, 0), "201")).isEqualTo(20);
+    assertThat(answers(run(result, 1), "201")).isEqualTo(50);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--rate=-1", "--rate=1,,2", "--rate=fast"})
+  void an_invalid_rate_is_a_usage_error(String rate) {
+    assertThat(bench(node, rate).code()).isEqualTo(2);
   }
 
   @Test
@@ -105,11 +117,22 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  void rate_limits_that_are_hit_are_named(@TempDir Path other) {
+  void refused_requests_are_reported_instead_of_a_rate(@TempDir Path other) {
     try (ApiNode limited = ApiNode.limited(other, new RateLimit(5, 5))) {
       Result result = bench(limited, "--rate", "200");
-      assertThat(result.out()).contains("429=");
+      assertThat(result.code()).isEqualTo(1);
+      assertThat(result.out()).contains("429 rate_limited: ").doesNotContain("throughput", "p99");
       assertThat(result.err()).contains("PARLEY_HTTP_LIMITS_IP_RATE=0");
+    }
+  }
+
+  @Test
+  void refused_requests_fail_a_json_report_too(@TempDir Path other) {
+    try (ApiNode limited = ApiNode.limited(other, new RateLimit(5, 5))) {
+      Result result = bench(limited, "--rate", "200", "--json");
+      assertThat(result.code()).isEqualTo(1);
+      assertThat(run(result, 0).fieldNames()).containsExactly("rate", "statuses", "failures");
+      assertThat(run(result, 0).getJsonObject("failures").getLong("429 rate_limited")).isPositive();
     }
   }
 

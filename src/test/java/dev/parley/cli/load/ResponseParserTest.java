@@ -19,7 +19,7 @@ class ResponseParserTest {
   private void feed(String text) {
     parser.feed(
         ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1)),
-        (status, bytes) -> answers.add(status + ":" + bytes));
+        (status, code, bytes) -> answers.add((status + " " + code).strip() + ":" + bytes));
   }
 
   @Test
@@ -73,5 +73,14 @@ class ResponseParserTest {
   void an_answer_without_a_length_is_refused() {
     assertThatThrownBy(() -> feed("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"))
         .isInstanceOf(NotHttp.class);
+  }
+
+  @Test
+  void an_error_has_its_code_and_may_end_the_connection() {
+    feed("HTTP/1.1 503 Busy\r\nConnection: close\r\nContent-Length: 15\r\n\r\n{\"code\":");
+    assertThat(parser.isFinished()).isFalse();
+    feed("\"busy\"}");
+    assertThat(answers).containsExactly("503 busy:15");
+    assertThat(parser.isFinished()).isTrue();
   }
 }

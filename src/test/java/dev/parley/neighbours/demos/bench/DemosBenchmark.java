@@ -9,9 +9,9 @@ import dev.parley.neighbours.demos.bench.DemosPlan.Protocol;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Measures a Demos server with many clients that write to each other. {@code --spawn} starts {@code
- * target/parley.jar}, so build that first.
+ * target/parley}, so build that first.
  *
  * <pre>
  * mvn -q test-compile exec:exec -Dbench.main=dev.parley.neighbours.demos.bench.DemosBenchmark -Dbench=--spawn
@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class DemosBenchmark extends Command implements Callable<Integer> {
 
-  private static final Path JAR = Path.of("target", "parley.jar");
+  private static final Path LAUNCHER = Path.of("target", "parley");
 
   private final Argument<URI> url =
       option("--server", "URL", URI.class, "The URL of a running server.");
@@ -76,8 +76,9 @@ public final class DemosBenchmark extends Command implements Callable<Integer> {
       return 0;
     }
     String role = "demos-" + protocol.get().name().toLowerCase(Locale.ROOT);
-    try (SpawnedNode node = SpawnedNode.start(JAR, bench.jvmFlags(), nodeSettings(), role)) {
-      load(plan, node.url(), OptionalLong.of(node.pid()), node.command());
+    try (SpawnedNode node =
+        SpawnedNode.start(LAUNCHER, bench.jvmFlags(), nodeSettings(role), false)) {
+      load(plan, node.url(role), OptionalLong.of(node.pid()), node.command());
     }
     return 0;
   }
@@ -112,16 +113,17 @@ public final class DemosBenchmark extends Command implements Callable<Integer> {
     }
   }
 
-  private List<String> nodeSettings() {
+  private Map<String, String> nodeSettings(String role) {
     String prefix = "PARLEY_DEMOS_" + protocol.get() + "_";
-    List<String> all = new ArrayList<>();
-    all.add(prefix + "TRUST_FORWARDED_FOR=true");
-    all.add(prefix + "PORT=0");
+    Map<String, String> all = new HashMap<>();
+    all.put("PARLEY_ROLES", role);
+    all.put(prefix + "TRUST_FORWARDED_FOR", "true");
+    all.put(prefix + "PORT", "0");
     if (protocol.get() == Protocol.L2PS) {
-      all.add(prefix + "NETWORKS=" + network.get());
-      all.add(prefix + "REGISTRATIONS_PER_MINUTE=0");
+      all.put(prefix + "NETWORKS", network.get());
+      all.put(prefix + "REGISTRATIONS_PER_MINUTE", "0");
     }
-    bench.addSettings(all::add);
+    bench.addSettings(all);
     return all;
   }
 }

@@ -39,7 +39,7 @@ public record DemosReport(
     out.println("warm-up      " + plan.warmup() + " s before it");
     out.printf("registered   %,.0f/s%n", plan.clients() / connectSeconds);
     out.println("idle memory  " + LoadReport.mebibytes(idleKib));
-    out.printf("forwarded    %,.0f/s over %.1f s%n", load.perSecond(), load.seconds());
+    out.printf("forwarded    %,.0f/s over %.1f s%n", load.throughput().median(), load.seconds());
     load.latency().print(out);
     out.printf("lost         %d connections, %d messages%n", lost, load.unanswered());
     if (!refusal.isEmpty()) {
@@ -57,7 +57,7 @@ public record DemosReport(
             .put("clients", plan.clients())
             .put("warmup_seconds", plan.warmup())
             .put("registrations_per_second", plan.clients() / connectSeconds)
-            .put("messages_per_second", load.perSecond())
+            .put("messages_per_second", load.throughput().median())
             .put("lost_connections", lost)
             .put("lost_messages", load.unanswered())
             .put("refusal", refusal);

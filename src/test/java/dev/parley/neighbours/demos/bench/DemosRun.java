@@ -121,7 +121,7 @@ public final class DemosRun implements AutoCloseable {
     self.sample(recorder.inWindow());
     chargeBacklog(start, to);
     drain();
-    return LoadReport.of(recorder, plan.seconds(), node, self, false);
+    return LoadReport.of(recorder, plan.seconds(), node, self);
   }
 
   private void send(long start, long now) throws IOException {
@@ -213,14 +213,14 @@ public final class DemosRun implements AutoCloseable {
 
   private void arrived(byte[] text) {
     inFlight--;
-    recorder.answered(frames.due(text), System.nanoTime(), ARRIVED, text.length);
+    recorder.answered(frames.due(text), System.nanoTime(), ARRIVED, "", text.length);
   }
 
   private void refused() {
     if (inFlight > 0) {
       inFlight--;
       long now = System.nanoTime();
-      recorder.answered(now, now, REFUSED, 0);
+      recorder.answered(now, now, REFUSED, "", 0);
     }
   }
 
