@@ -73,7 +73,7 @@ public final class JarNode implements AutoCloseable {
     return Jar.process(directory, environment, "node", "--http", http, "--data", data.toString());
   }
 
-  /** A node with the heap of the launcher, at {@code host:port}. */
+  /** A node with the smallest heap of the launcher, at {@code host:port}. */
   static JarNode small(Path data, Map<String, String> environment, String http) throws IOException {
     return withHeap(160, data, environment, http);
   }

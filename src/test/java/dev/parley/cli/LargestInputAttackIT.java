@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
+import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.HostOptions;
@@ -63,14 +64,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A stranger, a member and a node of the roster send the largest requests, frames and records that
- * they can, all at once, to a private node with the launcher's heap. They go on for as many seconds
- * as {@code -Dparley.attack.seconds} says, until each kind has got through and a group is frozen.
+ * they can, all at once, to a private node that the launcher has sized for the smallest machine, or
+ * for 2 GB. They go on for as many seconds as {@code -Dparley.attack.seconds} says, until each kind
+ * has got through and a group is frozen.
  */
 @Isolated("it keeps every core busy")
 @Tag("release")
@@ -133,9 +136,10 @@ class LargestInputAttackIT {
     await(vertx.close());
   }
 
-  @Test
-  void the_node_lives_serves_another_member_and_starts_again() throws Exception {
-    try (JarNode node = start();
+  @ParameterizedTest
+  @ValueSource(strings = {"512m", "2g"})
+  void the_node_lives_serves_another_member_and_starts_again(String memory) throws Exception {
+    try (JarNode node = start(memory);
         HeavyConnections heavy = new HeavyConnections()) {
       List<CompletableFuture<Void>> attacks =
           List.of(
@@ -158,12 +162,15 @@ class LargestInputAttackIT {
 
       Collections.sort(honestMillis);
       System.out.printf(
-          "%s%nhonest texts: median %d ms, slowest %d ms%n",
-          hits, honestMillis.get(honestMillis.size() / 2), Collections.max(honestMillis));
+          "%s%nhonest texts: median %d ms, slowest %d ms; peak RSS %d MiB%n",
+          hits,
+          honestMillis.get(honestMillis.size() / 2),
+          Collections.max(honestMillis),
+          new ProcessUsage(node.pid()).peakKib().orElse(0L) >> 10);
       assertServes(node);
       node.kill();
     }
-    try (JarNode again = start()) {
+    try (JarNode again = start(memory)) {
       await()
           .atMost(PATIENCE)
           .until(() -> !again.process().isAlive() || again.log().contains("group_frozen"));
@@ -180,7 +187,7 @@ class LargestInputAttackIT {
             .allMatch(hits::containsKey);
   }
 
-  private JarNode start() throws Exception {
+  private JarNode start(String memory) throws Exception {
     Map<String, String> settings =
         Map.of(
             "PARLEY_P2P_LISTEN", address.toString(),
@@ -191,7 +198,15 @@ class LargestInputAttackIT {
             "PARLEY_HTTPS_CERTIFICATE",
                 pem("CERTIFICATE", TestTls.FIRST.certificate().getEncoded()),
             "PARLEY_HTTPS_KEY", pem("PRIVATE KEY", TestTls.FIRST.key().getEncoded()));
-    JarNode node = JarNode.small(data, settings, "127.0.0.1:0");
+    JarNode node =
+        new JarNode(
+            Jar.launcher(
+                "-XX:MaxRAM=" + memory,
+                directory,
+                settings,
+                "node",
+                "--http=127.0.0.1:0",
+                "--data=" + data));
     url = node.url();
     return node;
   }

@@ -37,7 +37,7 @@ public final class ProcessUsage {
   }
 
   /** The peak resident memory, in KiB. */
-  Optional<Long> peakKib() {
+  public Optional<Long> peakKib() {
     return status("VmHWM:");
   }
 

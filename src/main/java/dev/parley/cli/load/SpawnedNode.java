@@ -58,9 +58,18 @@ public final class SpawnedNode implements AutoCloseable {
     TemporaryCertificate certificate = TemporaryCertificate.create(directory);
     String data = directory.resolve("data").toString();
     ProcessBuilder builder =
-        new ProcessBuilder(launcher.toString(), "node", "--data", data, "--http", "127.0.0.1:0")
+        new ProcessBuilder(
+                launcher.toAbsolutePath().toString(),
+                "node",
+                "--data",
+                data,
+                "--http",
+                "127.0.0.1:0")
+            .directory(directory.toFile())
             .redirectError(directory.resolve("stderr").toFile());
     Map<String, String> environment = builder.environment();
+    // With the settings of a real node, the load would reach its peers and its backups.
+    environment.keySet().removeIf(name -> name.startsWith("PARLEY_"));
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.merge("JAVA_OPTS", jvmFlags, (inherited, own) -> inherited + " " + own);
     // Another node may run on this machine.
