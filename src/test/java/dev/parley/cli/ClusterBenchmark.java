@@ -117,7 +117,7 @@ final class ClusterBenchmark {
     private final ParleyClient writer;
     private final Recipient group;
     private final LoadRun sends;
-    private final Map<String, Vitals> beforeSends = new HashMap<>();
+    private final Map<String, Vitals> baseline = new HashMap<>();
     private long sent;
 
     Setup(
@@ -126,6 +126,10 @@ final class ClusterBenchmark {
       this.processes = processes;
       this.count = count;
       listeners = new TlsListeners(vertx, front, certificate, count);
+      // The first streams initialize classes and pools, which must not count as heap per listener.
+      try (TlsListeners first = new TlsListeners(vertx, front, certificate, 32)) {
+        first.connect();
+      }
       sends = Benchmarks.load(LoadPlan.Mode.WRITES, front.httpsUrl(), front);
       writer = ParleyClient.create(vertx, ClientOptions.of(front.httpsUrl(), SigningKey.random()));
       Map<Address, Role> members = new HashMap<>();
@@ -136,15 +140,14 @@ final class ClusterBenchmark {
     }
 
     void measureHeapPerListener() throws Exception {
-      Map<String, Vitals> before = vitals();
+      baseline.putAll(vitals());
       connect();
-      printHeapGrowth("listener", before, vitals(), count);
+      printHeapGrowth("listener", baseline, vitals(), count);
       listeners.disconnect();
     }
 
     void warmUp() throws Exception {
       measureListeners(new CpuCosts());
-      beforeSends.putAll(vitals());
       sent += sends.measure(2 * RATE, Benchmarks.SECONDS / 2).succeeded();
     }
 
@@ -159,7 +162,7 @@ final class ClusterBenchmark {
     }
 
     void printMemory() throws Exception {
-      printHeapGrowth("message", beforeSends, vitals(), sent);
+      printHeapGrowth("message", baseline, vitals(), sent);
     }
 
     private long connect() throws InterruptedException {

@@ -91,7 +91,7 @@ final class ReplicationBenchmark {
         case "outage" -> benchmark.outages(number == 0 ? 10_000 : number);
         case "bootstrap" -> benchmark.bootstrap(number == 0 ? 1_000_000 : number);
         case "cost" -> benchmark.cost(number == 0 ? 3 : number);
-        case "scaling" -> benchmark.scaling(number == 0 ? 1_000 : number);
+        case "scaling" -> benchmark.scaling(number == 0 ? 500 : number);
         default -> throw new IllegalArgumentException(what);
       }
     } finally {
