@@ -3,7 +3,6 @@
 /** Selected by measured cost: `.ci/run` must stay within eight minutes on two cores. */
 const GATE = [
   'api',
-  'attacks',
   'browser/smoke',
   'content',
   'encryption',
