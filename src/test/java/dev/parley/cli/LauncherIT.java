@@ -130,6 +130,23 @@ class LauncherIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "JAVA_OPTS, -Xmx96m -XX:ActiveProcessorCount=16, 96",
+    "JAVA_OPTS, -XX:MaxRAM=1g -Xms512m, 512",
+    "JAVA_TOOL_OPTIONS, -Xmx300m -XX:+UseG1GC, 300",
+    "JAVA_TOOL_OPTIONS, -XX:MaxRAM=1g, 416"
+  })
+  void the_memory_options_of_the_user_win(String variable, String options, long heapMib)
+      throws Exception {
+    Map<String, String> environment =
+        Map.of(variable, options + " -XX:+PrintCommandLineFlags", "XDG_CACHE_HOME", "/dev/null");
+
+    assertThat(run(environment, "node", "--unknown"))
+        .startsWith("2 ")
+        .contains("-XX:MaxHeapSize=" + (heapMib << 20));
+  }
+
   @Test
   void a_command_ends_while_its_archive_is_still_being_written() throws Exception {
     Path release = directory.resolve("release");

@@ -35,7 +35,9 @@ final class CallRefused extends RuntimeException {
     } else if (failure instanceof RefusedException refused
         && refused.reason() != RefusedException.Reason.NODE_SYNCING) {
       return badRequest(failure.getMessage());
-    } else if (failure instanceof StorageException || Retries.isTemporary(failure)) {
+    } else if (failure instanceof RefusedException
+        || failure instanceof StorageException
+        || Retries.isTemporary(failure)) {
       return new CallRefused(503, failure.getMessage());
     } else if (failure instanceof ApiException || failure instanceof NoEncryptionException) {
       return new CallRefused(403, failure.getMessage());
