@@ -7,7 +7,6 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Limits;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -32,6 +31,10 @@ final class PeerSync {
       int waits) {
 
     static final Compared NEVER = new Compared(0, 0, 0, null, 0, 0);
+
+    Compared withoutWaits() {
+      return new Compared(equalAt, missingHere, missingThere, failure, failures, 0);
+    }
   }
 
   private static final long FIRST_DELAY_MILLIS = 20;
@@ -98,6 +101,10 @@ final class PeerSync {
     boolean slow = !(failure instanceof Unavailable) && report.fetched().stored() > 0;
     boolean fetches = report.pushed() == 0 && report.surplus() < before.missingThere();
     boolean waiting = report.surplus() > 0 && !fetches;
+    if (fetches && report.surplus() > 0) {
+      // The peer is still pulling this domain, and will come to the others.
+      domains.replaceAll((domain, last) -> last.withoutWaits());
+    }
     domains.put(
         report.domain(),
         new Compared(
@@ -217,16 +224,15 @@ final class PeerSync {
     retryAt = 0;
   }
 
-  /**
-   * Records a complete session, and returns whether it is the first that covers all records from
-   * before the connection. Earlier sessions leave out the newest ones, which gossip has missed.
-   */
-  boolean markCaughtUp(long sessionStartedAt) {
-    if (caughtUp || sessionStartedAt - connectedAt < Limits.LIVE_EDGE_MS) {
-      return false;
-    }
+  long connectedAt() {
+    return connectedAt;
+  }
+
+  /** Marks this node as caught up with the peer; false if it already was. */
+  boolean markCaughtUp() {
+    boolean first = !caughtUp;
     caughtUp = true;
-    return true;
+    return first;
   }
 
   boolean mayBeAsked(long now) {

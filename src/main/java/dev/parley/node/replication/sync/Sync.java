@@ -11,6 +11,7 @@ import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.replication.intake.RecordVerifier;
 import dev.parley.node.replication.intake.Replica.Stored;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -288,7 +289,7 @@ public final class Sync implements PeerListener {
     } else {
       LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
     }
-    if (session.completeBeforeMs() > 0 && peer.markCaughtUp(loop.now() - session.millis())) {
+    if (coversTimeBeforeConnection(session) && peer.markCaughtUp()) {
       LOG.info(
           "caught up with peer {}; {} records received from peers since the start",
           peer.peer(),
@@ -302,6 +303,16 @@ public final class Sync implements PeerListener {
     } else if (peer.isConverging(session.stored(), session.differences())) {
       scheduleUrgent(peer, peer.nextDelay(options.tickMillis()));
     }
+  }
+
+  /**
+   * Whether a session has fetched all records from before the connection, by the clocks of both
+   * nodes. The first sessions leave the newest ones to gossip, which has missed them.
+   */
+  private boolean coversTimeBeforeConnection(SyncSession session) {
+    long connectedMillis = loop.now() - session.peer().connectedAt();
+    return connectedMillis - session.millis() >= Limits.LIVE_EDGE_MS
+        && session.completeBeforeMs() >= verifier.nowMs() - connectedMillis;
   }
 
   private void failed(SyncSession session, Throwable cause) {

@@ -57,6 +57,7 @@ final class SyncSession implements SessionStats.Listener {
   private long stored;
   private long progressStored;
   private long progressAt;
+  private long bulkUntil;
   private boolean equal = true;
   private long differences;
   private long refused;
@@ -77,6 +78,7 @@ final class SyncSession implements SessionStats.Listener {
     this.received = received;
     this.startedAt = loop.now();
     this.progressAt = startedAt;
+    this.bulkUntil = startedAt + STARTUP_MILLIS;
   }
 
   PeerSync peer() {
@@ -184,6 +186,8 @@ final class SyncSession implements SessionStats.Listener {
   @Override
   public void stored(Stored records) {
     stored += records.stored();
+    long earned = records.stored() * 1_000L / BULK_RECORDS_PER_SECOND;
+    bulkUntil = Math.min(Math.max(bulkUntil, loop.now()) + earned, loop.now() + STALLED_MILLIS);
     ended |= records.forged() > 0;
     received.accept(peer.peer(), records);
   }
@@ -198,7 +202,7 @@ final class SyncSession implements SessionStats.Listener {
 
   /** Whether the session has just started or is filling a gap, which another would fetch again. */
   boolean mayBeBulkTransfer() {
-    return !isStalled() && millis() - STARTUP_MILLIS < stored * 1_000 / BULK_RECORDS_PER_SECOND;
+    return loop.now() < bulkUntil;
   }
 
   /** Ends the session as a failed one. */
