@@ -10,6 +10,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -19,11 +20,11 @@ import io.vertx.core.streams.ReadStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Reads committed messages from the store's arrival log, a page at a time and only on demand. A
+ * Reads committed messages from the store's arrival log, at most one page ahead of the reader. A
  * slow reader therefore neither holds up the writer nor fills the heap.
  *
  * <p>Any thread may call the methods. The handlers run on the context that created the stream.
@@ -31,37 +32,36 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CommittedStream implements ReadStream<SignedMessage> {
 
   private static final long RETRY_MILLIS = 1_000;
+  private static final long FINISH_MILLIS = 5_000;
 
   private final Vertx vertx;
   private final Context context;
   private final Addresses addresses;
-  private final Set<CommittedStream> open;
+  private final Promise<Void> closed = Promise.promise();
   private final MessageConsumer<Committed> commits;
   private final AtomicLong demand = new AtomicLong(Long.MAX_VALUE);
   private volatile Handler<SignedMessage> handler;
   private volatile Handler<Throwable> exceptionHandler;
-  private volatile Handler<Void> endHandler;
+  private final AtomicReference<Handler<Void>> endHandler = new AtomicReference<>();
 
   // These fields are confined to the context.
   private final Deque<SignedMessage> page = new ArrayDeque<>();
   private Future<String> cursor;
   private boolean reading;
+  private boolean finishing;
   private boolean mayHaveMore = true;
 
-  /**
-   * @param open the node's streams; this one is a member until it ends
-   */
-  CommittedStream(Vertx vertx, Addresses addresses, Set<CommittedStream> open) {
+  CommittedStream(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.addresses = addresses;
-    this.open = open;
     cursor = request(addresses.newestArrival(), null);
     commits = vertx.eventBus().consumer(addresses.committed());
-    open.add(this);
     // Vert.x unregisters the consumer when the reader's verticle is undeployed.
-    commits.endHandler(unregistered -> end());
+    commits.endHandler(closed::tryComplete);
     commits.handler(commit -> context.runOnContext(turn -> wake()));
+    closed().onComplete(result -> commits.unregister());
+    closed().onComplete(ended -> notifyEnd(), this::notifyFailure);
   }
 
   private <T> Future<T> request(String address, Object body) {
@@ -72,7 +72,8 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   public CommittedStream handler(Handler<SignedMessage> handler) {
     this.handler = handler;
     if (handler == null) {
-      close();
+      endHandler.set(null);
+      closed.tryComplete();
     } else {
       scheduleDrain();
     }
@@ -87,7 +88,10 @@ final class CommittedStream implements ReadStream<SignedMessage> {
 
   @Override
   public CommittedStream endHandler(Handler<Void> handler) {
-    endHandler = handler;
+    endHandler.set(handler);
+    if (closed().succeeded()) {
+      notifyEnd();
+    }
     return this;
   }
 
@@ -112,20 +116,26 @@ final class CommittedStream implements ReadStream<SignedMessage> {
     return this;
   }
 
-  /** Ends the stream, without the messages that were not requested yet. */
-  void end() {
-    Handler<Void> ended = endHandler;
-    if (close() && ended != null) {
-      context.runOnContext(ended);
-    }
+  Future<Void> closed() {
+    return closed.future();
   }
 
-  private boolean close() {
-    boolean wasOpen = open.remove(this);
-    if (wasOpen) {
-      commits.unregister();
-    }
-    return wasOpen;
+  /** Delivers the remaining messages, and ends. The future completes on the caller's context. */
+  Future<Void> finish() {
+    context.runOnContext(
+        turn -> {
+          finishing = true;
+          wake();
+        });
+    long timeout =
+        vertx.setTimer(
+            FINISH_MILLIS,
+            timer ->
+                closed.tryFail(
+                    new MissedMessagesException("the node closed before all messages were read")));
+    return Future.fromCompletionStage(
+            closed().otherwiseEmpty().toCompletionStage(), vertx.getOrCreateContext())
+        .onComplete(done -> vertx.cancelTimer(timeout));
   }
 
   private void wake() {
@@ -138,25 +148,27 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   }
 
   private void drain() {
-    for (Handler<SignedMessage> target = handler;
-        target != null && demand.get() > 0 && open.contains(this);
-        target = handler) {
+    while (!closed().isComplete()) {
+      Handler<SignedMessage> target = handler;
       if (page.isEmpty()) {
         readPage();
         return;
       }
-      demand.updateAndGet(left -> Math.max(0, left - 1));
+      if (target == null || demand.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+        return;
+      }
       try {
         target.handle(page.remove());
       } catch (RuntimeException e) {
-        // Vert.x reports the exception, and the stream continues with the next message.
-        scheduleDrain();
-        throw e;
+        NettyContext.of(context).reportException(e);
       }
     }
   }
 
   private void readPage() {
+    if (finishing && !reading && !mayHaveMore) {
+      closed.tryComplete();
+    }
     if (reading || !mayHaveMore) {
       return;
     }
@@ -171,13 +183,21 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   private void pageRead(AsyncResult<Query.Arrivals.Page> read) {
     reading = false;
     if (read.failed()) {
-      if (cursor.succeeded() && isTransient(read.cause())) {
+      if (finishing
+          && read.cause() instanceof ReplyException reply
+          && reply.failureType() == ReplyFailure.NO_HANDLERS) {
+        // Vert.x has undeployed the store first, since the application did not call Parley.close.
+        closed.tryComplete();
+      } else if (cursor.succeeded() && isTransient(read.cause())) {
+        mayHaveMore = true;
         vertx.setTimer(RETRY_MILLIS, timer -> wake());
       } else {
-        fail(read.cause());
+        closed.tryFail(read.cause());
       }
     } else if (read.result().cursor() == null) {
-      fail(new MissedMessagesException());
+      closed.tryFail(
+          new MissedMessagesException(
+              "the position of the stream is no longer in the arrival log"));
     } else {
       cursor = Future.succeededFuture(read.result().cursor());
       mayHaveMore |= read.result().more();
@@ -193,11 +213,16 @@ final class CommittedStream implements ReadStream<SignedMessage> {
             && reply.failureType() != ReplyFailure.RECIPIENT_FAILURE);
   }
 
-  private void fail(Throwable failure) {
-    Handler<Throwable> failed =
-        Objects.requireNonNullElse(exceptionHandler, NettyContext.of(context)::reportException);
-    if (close()) {
-      failed.handle(failure);
+  private void notifyEnd() {
+    Handler<Void> target = endHandler.getAndSet(null);
+    if (target != null) {
+      context.runOnContext(target);
     }
+  }
+
+  private void notifyFailure(Throwable failure) {
+    Handler<Throwable> target =
+        Objects.requireNonNullElse(exceptionHandler, NettyContext.of(context)::reportException);
+    context.runOnContext(turn -> target.handle(failure));
   }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A stream of committed messages cannot continue without a gap: its reader is more than a million
- * records behind, or the database was replaced.
+ * records behind, the database was replaced, or the node closes before the reader has finished.
  */
 @Stable
 @NullMarked
@@ -13,7 +13,7 @@ public final class MissedMessagesException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  MissedMessagesException() {
-    super("the position of the stream is no longer in the node's arrival log");
+  MissedMessagesException(String message) {
+    super(message);
   }
 }

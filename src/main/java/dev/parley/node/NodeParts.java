@@ -16,6 +16,7 @@ record NodeParts(
     KeyPart key,
     MetricsPart metrics,
     StorePart store,
+    CommittedStreamsPart streams,
     P2pPart p2p,
     ExtensionsPart extensions,
     HttpPart http,
@@ -37,6 +38,7 @@ record NodeParts(
         key,
         new MetricsPart(meters, options.meterRegistry(), key),
         store,
+        new CommittedStreamsPart(vertx, key),
         p2p,
         extensions,
         http,
@@ -45,6 +47,6 @@ record NodeParts(
 
   /** A node stops in the reverse order: it accepts nothing more before it drains the writer. */
   List<NodePart> inStartOrder() {
-    return List.of(key, metrics, store, p2p, extensions, http, announcement);
+    return List.of(key, metrics, store, streams, p2p, extensions, http, announcement);
   }
 }

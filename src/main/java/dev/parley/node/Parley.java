@@ -24,8 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +40,6 @@ public final class Parley {
   private final NodeParts parts;
   private final Closers closers;
   private final String deployment;
-  private final Set<CommittedStream> streams = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isCloseRequested = new AtomicBoolean();
 
   /** Its future has no context, so what is chained to it goes on when the Vert.x is closed. */
@@ -53,12 +50,6 @@ public final class Parley {
     this.parts = parts;
     this.closers = closers;
     this.deployment = deployment;
-    closers.add(this::endStreams);
-  }
-
-  private Future<?> endStreams() {
-    streams.forEach(CommittedStream::end);
-    return Future.succeededFuture();
   }
 
   /**
@@ -107,8 +98,8 @@ public final class Parley {
    *
    * <p>The stream reads from the database on demand, so it may be paused without a buffer. It skips
    * messages that were deleted meanwhile, and fails with {@link MissedMessagesException} if it
-   * falls more than a million records behind. It ends with the node; {@code handler(null)} closes
-   * it earlier.
+   * falls more than a million records behind. {@link #close} gives it five seconds to deliver the
+   * rest, and then ends it, or fails it in the same way; {@code handler(null)} closes it earlier.
    *
    * @throws IllegalStateException if the node is closed
    */
@@ -116,7 +107,7 @@ public final class Parley {
     if (closers.isClosing()) {
       throw new IllegalStateException("the node is closed");
     }
-    return new CommittedStream(vertx, Addresses.of(peerId()), streams);
+    return parts.streams().open();
   }
 
   /**

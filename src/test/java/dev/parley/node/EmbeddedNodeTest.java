@@ -28,7 +28,6 @@ import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -123,14 +122,30 @@ class EmbeddedNodeTest {
   }
 
   @Test
-  void a_stream_ends_with_its_node() {
-    Promise<Void> ended = Promise.promise();
-    collect(node.committed().endHandler(ended::complete));
+  void a_closing_node_lets_its_stream_deliver_the_rest() {
+    ReadStream<SignedMessage> stream = collect(node.committed().pause());
+    write(List.of("last"));
+
+    Future<Void> closed = node.close();
+    await().until(() -> node.httpPort() < 0);
+    stream.resume();
+    await(closed);
+
+    assertThat(texts).containsExactly("last");
+    await(Future.<Void>future(ended -> stream.endHandler(ended::complete)));
+    assertThatThrownBy(node::committed).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_reader_that_stays_paused_learns_that_it_has_missed_messages() {
+    Promise<Throwable> failure = Promise.promise();
+    collect(node.committed().pause().exceptionHandler(failure::complete));
+    write(List.of("unread"));
 
     await(node.close());
 
-    await(ended.future());
-    assertThatThrownBy(node::committed).isInstanceOf(IllegalStateException.class);
+    assertThat(await(failure.future())).isInstanceOf(MissedMessagesException.class);
   }
 
   @Test
@@ -140,9 +155,7 @@ class EmbeddedNodeTest {
     vertx.eventBus().consumer(replaced.newestArrival(), ask -> ask.reply("7-00000000"));
     Promise<Throwable> failure = Promise.promise();
 
-    collect(
-        new CommittedStream(vertx, replaced, ConcurrentHashMap.newKeySet())
-            .exceptionHandler(failure::complete));
+    collect(new CommittedStream(vertx, replaced).exceptionHandler(failure::complete));
 
     assertThat(await(failure.future())).isInstanceOf(MissedMessagesException.class);
   }
