@@ -93,7 +93,7 @@ final class HttpPart implements NodePart {
     Runtime runtime = Runtime.getRuntime();
     int connections = options.http().limits().connections();
     LOG.info(
-        "capacity: cores={} heap={}MiB api_verticles={} connections={} event_streams={}",
+        "capacity: cores={} max_heap={}MiB api_verticles={} connections={} event_streams={}",
         runtime.availableProcessors(),
         runtime.maxMemory() >> 20,
         service.instances(),

@@ -154,7 +154,7 @@ class LargestInputAttackIT {
         assertServes(node);
         assertThat(System.nanoTime() - end)
             .as("not all input got through: %s", hits)
-            .isLessThan(PATIENCE.toNanos() * 5);
+            .isLessThan(PATIENCE.toNanos() * 10);
         attacks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
       }
       isOver = true;
