@@ -53,6 +53,8 @@ public final class HealthVerticle extends VerticleBase {
   private ReaderClient reader;
   private FilesClient files;
   private P2pClient network;
+  private Future<?> metricsUpdate = Future.succeededFuture();
+  private boolean stopped;
   private Future<HealthMonitor> refreshing = Future.succeededFuture();
 
   public HealthVerticle(
@@ -87,7 +89,16 @@ public final class HealthVerticle extends VerticleBase {
   }
 
   private void updateMetrics(Observation now) {
-    vertx.executeBlocking(Executors.callable(() -> scraper.update(now)));
+    if (!stopped) {
+      metricsUpdate = vertx.executeBlocking(Executors.callable(() -> scraper.update(now)));
+    }
+  }
+
+  /** Waits for the worker, which could not deliver its result to a closed event loop. */
+  @Override
+  public Future<?> stop() {
+    stopped = true;
+    return metricsUpdate.otherwiseEmpty();
   }
 
   private void answer(Message<String> question) {
