@@ -1,5 +1,6 @@
 package dev.parley.bench;
 
+import dev.parley.cli.load.Samples;
 import dev.parley.libp2p.interop.JsStack;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +160,7 @@ public final class Libp2pAgainstJs {
   }
 
   private static double median(List<Double> values) {
-    return values.stream().sorted().skip(values.size() / 2).findFirst().orElseThrow();
+    return new Samples(values).median();
   }
 
   private static String machine() throws IOException {

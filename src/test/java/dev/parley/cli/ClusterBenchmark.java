@@ -75,7 +75,6 @@ final class ClusterBenchmark {
             new Setup(Map.of("single process", single), single, certificate, listeners),
             new Setup(Map.of("store", store, "http", http), http, certificate, listeners));
     for (Setup setup : setups) {
-      setup.measureHeapPerListener();
       setup.warmUp();
     }
     CpuCosts costs = new CpuCosts();
@@ -87,7 +86,7 @@ final class ClusterBenchmark {
     }
     costs.print();
     for (Setup setup : setups) {
-      setup.printMemory();
+      setup.measureMemory();
     }
   }
 
@@ -126,10 +125,7 @@ final class ClusterBenchmark {
       this.processes = processes;
       this.count = count;
       listeners = new TlsListeners(vertx, front, certificate, count);
-      // The first streams initialize classes and pools, which must not count as heap per listener.
-      try (TlsListeners first = new TlsListeners(vertx, front, certificate, 32)) {
-        first.connect();
-      }
+
       sends = Benchmarks.load(LoadPlan.Mode.WRITES, front.httpsUrl(), front);
       writer = ParleyClient.create(vertx, ClientOptions.of(front.httpsUrl(), SigningKey.random()));
       Map<Address, Role> members = new HashMap<>();
@@ -139,14 +135,8 @@ final class ClusterBenchmark {
               await(writer.groups().create(ChatKind.GROUP, "all", members), Wait.LONG).chat());
     }
 
-    void measureHeapPerListener() throws Exception {
-      baseline.putAll(vitals());
-      connect();
-      printHeapGrowth("listener", baseline, vitals(), count);
-      listeners.disconnect();
-    }
-
     void warmUp() throws Exception {
+      baseline.putAll(vitals());
       measureListeners(new CpuCosts());
       sent += sends.measure(2 * RATE, Benchmarks.SECONDS / 2).succeeded();
     }
@@ -161,8 +151,13 @@ final class ClusterBenchmark {
       costs.measure("message", processes, this::send);
     }
 
-    void printMemory() throws Exception {
-      printHeapGrowth("message", baseline, vitals(), sent);
+    /** Runs last, when classes and pools no longer add to the heap. */
+    void measureMemory() throws Exception {
+      Map<String, Vitals> idle = vitals();
+      printHeapGrowth("message", baseline, idle, sent);
+      connect();
+      printHeapGrowth("listener", idle, vitals(), count);
+      listeners.disconnect();
     }
 
     private long connect() throws InterruptedException {

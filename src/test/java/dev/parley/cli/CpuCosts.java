@@ -17,12 +17,17 @@ import java.util.concurrent.Callable;
 /** Collects the CPU time per operation of several node processes, in rounds. Needs Linux. */
 final class CpuCosts {
 
-  /** Keeps the JIT compiler's threads alive, so that their time can be subtracted. */
-  static final String JAVA_OPTIONS = "-XX:-UseDynamicNumberOfCompilerThreads";
+  /**
+   * Keeps the JIT compiler's threads alive, so that their time can be subtracted, and makes a full
+   * collection leave no dead objects, which would count as live heap.
+   */
+  static final String JAVA_OPTIONS =
+      "-XX:-UseDynamicNumberOfCompilerThreads -XX:MarkSweepAlwaysCompactCount=1";
 
   static final int ROUNDS = 3;
 
   private final Map<String, List<Double>> rounds = new TreeMap<>();
+  private final List<Double> recoveryMicros = new ArrayList<>();
 
   /**
    * @param task runs one round, and returns its number of operations
@@ -33,7 +38,11 @@ final class CpuCosts {
     for (var process : processes.entrySet()) {
       before.put(process.getKey(), cpuMicros(process.getValue()));
     }
-    long count = task.call();
+    long count;
+    try (RecoveryCost recovery = new RecoveryCost()) {
+      count = task.call();
+      recoveryMicros.add(recovery.medianMicros());
+    }
     for (var process : processes.entrySet()) {
       double used = cpuMicros(process.getValue()) - before.get(process.getKey());
       rounds
@@ -43,7 +52,7 @@ final class CpuCosts {
   }
 
   void print() {
-    double recovery = RecoveryCost.measure();
+    double recovery = new Samples(recoveryMicros).median();
     rounds.forEach(
         (name, values) -> {
           Samples micros = new Samples(values);

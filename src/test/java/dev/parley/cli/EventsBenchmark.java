@@ -164,17 +164,15 @@ final class EventsBenchmark {
         listen(reader, sent, late.get(node));
       }
       for (String round : List.of("warming up", "measured")) {
-        int seconds = round.equals("measured") ? Benchmarks.SECONDS : Benchmarks.SECONDS * 2 / 3;
+
         sent.clear();
         late.forEach(ConcurrentHistogram::reset);
-        write(writer, new Recipient.Peer(bob.address()), sent, rate, seconds, round);
-        Thread.sleep(2_000);
+        write(writer, new Recipient.Peer(bob.address()), sent, rate, round);
+        // A backlog of the warm-up must not delay the measured round.
+        await().until(() -> late.stream().allMatch(one -> one.getTotalCount() == sent.size()));
         print(round + ", same node", late.get(0));
         print(round + ", other node", late.get(1));
       }
-      assertThat(late)
-          .extracting(ConcurrentHistogram::getTotalCount)
-          .containsOnly((long) rate * Benchmarks.SECONDS);
     }
   }
 
@@ -185,11 +183,8 @@ final class EventsBenchmark {
         .handler(
             event -> {
               if (event instanceof NewMessage message) {
-                Long sentAt = sent.get(message.message().text());
-                // A late message of the warm-up is not counted.
-                if (sentAt != null) {
-                  late.recordValue((System.nanoTime() - sentAt) / 1_000);
-                }
+                long sentAt = sent.get(message.message().text());
+                late.recordValue((System.nanoTime() - sentAt) / 1_000);
               }
             });
   }
@@ -206,15 +201,10 @@ final class EventsBenchmark {
   }
 
   private static void write(
-      ParleyClient writer,
-      Recipient to,
-      Map<String, Long> sent,
-      int rate,
-      int seconds,
-      String round)
+      ParleyClient writer, Recipient to, Map<String, Long> sent, int rate, String round)
       throws InterruptedException {
     long start = System.nanoTime();
-    for (int i = 0; i < rate * seconds; i++) {
+    for (int i = 0; i < rate * Benchmarks.SECONDS; i++) {
       long early = start + i * 1_000_000_000L / rate - System.nanoTime();
       if (early > 0) {
         Thread.sleep(early / 1_000_000, (int) (early % 1_000_000));

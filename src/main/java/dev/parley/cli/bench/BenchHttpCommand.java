@@ -123,10 +123,12 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
     load.warmUp(rates.contains(0) ? 0 : Collections.max(rates), bench.warmup());
     List<BenchReport.Run> runs = new ArrayList<>();
     for (int offered : rates) {
-      LoadReport measured = load.measure(offered, bench.seconds());
-      runs.add(new BenchReport.Run(offered, measured, RecoveryCost.measure()));
-      if (measured.failed()) {
-        break;
+      try (RecoveryCost recovery = new RecoveryCost()) {
+        LoadReport measured = load.measure(offered, bench.seconds());
+        runs.add(new BenchReport.Run(offered, measured, recovery.medianMicros()));
+        if (measured.failed()) {
+          break;
+        }
       }
     }
     BenchReport report =
