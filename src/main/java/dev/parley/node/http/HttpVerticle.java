@@ -134,6 +134,15 @@ final class HttpVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     streams.stop();
+    return drainConnections().eventually(this::awaitBlockingTasks);
+  }
+
+  /** Blocking tasks of a context run in order, and cannot complete on a closed event loop. */
+  private Future<Void> awaitBlockingTasks() {
+    return context.executeBlocking(() -> null);
+  }
+
+  private Future<?> drainConnections() {
     if (options.pool().drain().isZero()) {
       return Future.succeededFuture();
     }
