@@ -41,12 +41,13 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   private final MessageConsumer<Committed> commits;
   private final AtomicLong demand = new AtomicLong(Long.MAX_VALUE);
   private volatile Handler<SignedMessage> handler;
-  private volatile Handler<Throwable> exceptionHandler;
+  private final AtomicReference<Handler<Throwable>> exceptionHandler = new AtomicReference<>();
   private final AtomicReference<Handler<Void>> endHandler = new AtomicReference<>();
 
   // These fields are confined to the context.
   private final Deque<SignedMessage> page = new ArrayDeque<>();
   private Future<String> cursor;
+  private long retryTimer = -1;
   private boolean reading;
   private boolean finishing;
   private boolean mayHaveMore = true;
@@ -82,7 +83,10 @@ final class CommittedStream implements ReadStream<SignedMessage> {
 
   @Override
   public CommittedStream exceptionHandler(Handler<Throwable> handler) {
-    exceptionHandler = handler;
+    exceptionHandler.set(handler);
+    if (handler != null && closed().failed()) {
+      notifyFailure(closed().cause());
+    }
     return this;
   }
 
@@ -190,7 +194,8 @@ final class CommittedStream implements ReadStream<SignedMessage> {
         closed.tryComplete();
       } else if (cursor.succeeded() && isTransient(read.cause())) {
         mayHaveMore = true;
-        vertx.setTimer(RETRY_MILLIS, timer -> wake());
+        vertx.cancelTimer(retryTimer);
+        retryTimer = vertx.setTimer(RETRY_MILLIS, timer -> wake());
       } else {
         closed.tryFail(read.cause());
       }
@@ -222,7 +227,8 @@ final class CommittedStream implements ReadStream<SignedMessage> {
 
   private void notifyFailure(Throwable failure) {
     Handler<Throwable> target =
-        Objects.requireNonNullElse(exceptionHandler, NettyContext.of(context)::reportException);
+        Objects.requireNonNullElse(
+            exceptionHandler.getAndSet(null), NettyContext.of(context)::reportException);
     context.runOnContext(turn -> target.handle(failure));
   }
 }

@@ -20,7 +20,7 @@ final class PeerSync {
   /**
    * @param failure why the last session failed in this domain; null if it did not
    * @param failures how many sessions in a row have failed in it
-   * @param waits in how many sessions in a row the peer has not fetched what it lacks
+   * @param stalledSessions in how many sessions in a row the peer has not fetched what it lacks
    */
   private record Compared(
       long equalAt,
@@ -28,11 +28,11 @@ final class PeerSync {
       long missingThere,
       Throwable failure,
       int failures,
-      int waits) {
+      int stalledSessions) {
 
     static final Compared NEVER = new Compared(0, 0, 0, null, 0, 0);
 
-    Compared withoutWaits() {
+    Compared resetStalledSessions() {
       return new Compared(equalAt, missingHere, missingThere, failure, failures, 0);
     }
   }
@@ -43,7 +43,7 @@ final class PeerSync {
   /** Fewer failed sessions in a row are normal, for example when a peer restarts. */
   private static final int LASTING_FAILURES = 3;
 
-  private static final int WAITS_BEFORE_PUSH = 6;
+  private static final int STALLED_SESSIONS_BEFORE_PUSH = 6;
 
   private final PeerId peer;
   private final Map<Domain, Compared> domains = new EnumMap<>(Domain.class);
@@ -103,7 +103,7 @@ final class PeerSync {
     boolean waiting = report.surplus() > 0 && !fetches;
     if (fetches && report.surplus() > 0) {
       // The peer is still pulling this domain, and will come to the others.
-      domains.replaceAll((domain, last) -> last.withoutWaits());
+      domains.replaceAll((domain, last) -> last.resetStalledSessions());
     }
     domains.put(
         report.domain(),
@@ -113,7 +113,7 @@ final class PeerSync {
             report.surplus(),
             failure,
             failure == null || slow ? 0 : Math.min(before.failures() + 1, LASTING_FAILURES),
-            waiting ? Math.min(before.waits() + 1, WAITS_BEFORE_PUSH) : 0));
+            waiting ? Math.min(before.stalledSessions() + 1, STALLED_SESSIONS_BEFORE_PUSH) : 0));
   }
 
   /** Notes that the peer does not have a domain, so there is nothing to compare in it. */
@@ -128,7 +128,7 @@ final class PeerSync {
 
   /** Whether the peer does not fetch what it lacks: it only answers, or others keep it busy. */
   boolean needsPush(Domain domain) {
-    return last(domain).waits() == WAITS_BEFORE_PUSH;
+    return last(domain).stalledSessions() == STALLED_SESSIONS_BEFORE_PUSH;
   }
 
   /** The versions of the protocol to offer, the preferred one first. */

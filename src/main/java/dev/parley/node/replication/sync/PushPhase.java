@@ -8,7 +8,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
 
-/** Sends the records that the peer misses, while the next ones are read from the store. */
+/**
+ * Sends the records that the peer misses, while the next ones are read from the store. Sends
+ * nothing to a peer that pulls them itself.
+ */
 final class PushPhase implements RequestWindow.Source {
 
   /** Keeps the peer busy until the next push arrives. */
@@ -31,7 +34,7 @@ final class PushPhase implements RequestWindow.Source {
       Function<List<Range>, SyncQuery<SyncAnswer.Records>> query) {
     this.context = context;
     this.query = query;
-    this.unread = ranges;
+    this.unread = context.stats().needsPush() ? ranges : List.of();
   }
 
   /** Pushes the records of some ranges that have these short keys. */

@@ -203,9 +203,7 @@ final class RangeSync implements DomainSync {
   }
 
   private Future<Void> offer(RangeTask task) {
-    Future<Void> pushed =
-        stats.needsPush() ? PushPhase.ofRange(context, task.range()) : Future.succeededFuture();
-    return pushed.onSuccess(done -> stats.differs(0, task.own()));
+    return PushPhase.ofRange(context, task.range()).onSuccess(done -> stats.differs(0, task.own()));
   }
 
   /**

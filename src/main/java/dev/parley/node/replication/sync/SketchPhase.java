@@ -88,11 +88,7 @@ final class SketchPhase {
     long[] surplus = peeler.surplus();
     peeler = null;
     return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))
-        .compose(
-            done ->
-                context.stats().needsPush()
-                    ? PushPhase.ofKeys(context, ranges, surplus)
-                    : Future.<Void>succeededFuture())
+        .compose(done -> PushPhase.ofKeys(context, ranges, surplus))
         // A range that fails is compared again, and must not be counted twice.
         .onSuccess(done -> context.stats().differs(missing.length, surplus.length));
   }

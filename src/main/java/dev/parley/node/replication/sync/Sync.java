@@ -289,7 +289,7 @@ public final class Sync implements PeerListener {
     } else {
       LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
     }
-    if (coversTimeBeforeConnection(session) && peer.markCaughtUp()) {
+    if (completesInitialSync(session) && peer.markCaughtUp()) {
       LOG.info(
           "caught up with peer {}; {} records received from peers since the start",
           peer.peer(),
@@ -309,7 +309,7 @@ public final class Sync implements PeerListener {
    * Whether a session has fetched all records from before the connection, by the clocks of both
    * nodes. The first sessions leave the newest ones to gossip, which has missed them.
    */
-  private boolean coversTimeBeforeConnection(SyncSession session) {
+  private boolean completesInitialSync(SyncSession session) {
     long connectedMillis = loop.now() - session.peer().connectedAt();
     return connectedMillis - session.millis() >= Limits.LIVE_EDGE_MS
         && session.completeBeforeMs() >= verifier.nowMs() - connectedMillis;
