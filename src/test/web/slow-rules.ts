@@ -62,7 +62,8 @@ export function resolveSlowly(all: readonly Op[]) {
 
   const counting = ops.filter(counts);
   const inTrunk = (op: Op): boolean => counting.some(one => one === op || after(one, op));
-  const time: (op: Op) => number = remembered(op => Math.max(Number(op.hlc), ...named(op).filter(inTrunk).map(time)));
+  const time = (op: Op): number => Number(op.hlc);
+  const bans = (op: Op, join: Op): boolean => !isRoster && !isOwn(op) && !byAdmin(join) && !after(named(join)[0]!, op);
   const takenBackBy = (add: Op): Op[] => [
     ...all.filter(
       op => isOwn(op) && takes(op, add) && named(op).some(one => inTrunk(one) && (one === add || after(one, add))),
@@ -70,7 +71,11 @@ export function resolveSlowly(all: readonly Op[]) {
     ...(isKey(add)
       ? keyEnds(add)
       : ops.filter(
-          op => byAdmin(op) && after(op, add) && takes(op, add) && (add.role === 'member' || outranks(op, add)),
+          op =>
+            byAdmin(op) &&
+            (after(op, add) || bans(op, add)) &&
+            takes(op, add) &&
+            (add.role === 'member' || outranks(op, add)),
         )),
   ];
   const admins = ops.filter(byAdmin);
@@ -79,7 +84,7 @@ export function resolveSlowly(all: readonly Op[]) {
     heads: admins.flatMap(op => (admins.some(one => after(one, op)) ? [] : op.op_id)).sort(),
     grants: counting
       .filter(op => adds(op, 'member') || adds(op, 'admin') || isKey(op))
-      .map(add => [add.op_id, time(add), Math.min(...takenBackBy(add).map(time))]),
+      .map(add => [add.op_id, time(add), Math.max(time(add), Math.min(...takenBackBy(add).map(time)))]),
   };
 }
 

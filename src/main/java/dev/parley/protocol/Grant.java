@@ -30,9 +30,11 @@ public record Grant(
     return role == Role.ADMIN;
   }
 
-  /** This grant, revoked by an op at {@code time} unless it was revoked earlier. */
-  public Grant revokedAt(long time, GroupOp op) {
-    return time < until ? new Grant(place, role, by, from, time, !op.isGivingUp(), power) : this;
+  /** This grant, revoked by an op unless it was revoked earlier. It never ends before it begins. */
+  public Grant revokedBy(GroupOp op) {
+    return op.hlc() < until
+        ? new Grant(place, role, by, from, Math.max(from, op.hlc()), !op.isGivingUp(), power)
+        : this;
   }
 
   public Grant withoutPower() {

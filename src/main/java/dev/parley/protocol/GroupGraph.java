@@ -20,7 +20,6 @@ public final class GroupGraph {
   private final List<GroupOp> waiting = new ArrayList<>();
   private final Map<Hash, Integer> indexes = new HashMap<>();
   private final Seniority[] places;
-  private final long[] times;
   private final int[][] prev;
 
   /** Builds the graph from the ops of one group, in any order and without duplicates. */
@@ -28,7 +27,6 @@ public final class GroupGraph {
     Placing placing = new Placing(unordered);
     Integer[] order = placing.inOrder();
     places = new Seniority[order.length];
-    times = new long[order.length];
     prev = new int[order.length][];
     int[] position = new int[unordered.size()];
     for (int i = 0; i < order.length; i++) {
@@ -37,7 +35,6 @@ public final class GroupGraph {
       ops.add(placing.ops[from]);
       indexes.put(placing.ops[from].id(), i);
       places[i] = placing.places[from];
-      times[i] = placing.times[from];
       prev[i] = placing.prev[from];
       for (int p = 0; p < prev[i].length; p++) {
         prev[i][p] = position[prev[i][p]];
@@ -79,9 +76,9 @@ public final class GroupGraph {
     return places[index];
   }
 
-  /** When an op takes effect: never before one that it names. */
+  /** When an op takes effect. */
   public long time(int index) {
-    return times[index];
+    return ops.get(index).hlc();
   }
 
   /** The ops that an op names. The caller must not change the array. */
@@ -99,7 +96,6 @@ public final class GroupGraph {
 
     final GroupOp[] ops;
     final Seniority[] places;
-    final long[] times;
     final int[][] prev;
     private final int[] placed;
 
@@ -111,7 +107,6 @@ public final class GroupGraph {
     Placing(Collection<GroupOp> unordered) {
       ops = unordered.toArray(GroupOp[]::new);
       places = new Seniority[ops.length];
-      times = new long[ops.length];
       prev = new int[ops.length][];
       placed = new int[ops.length];
       missing = new int[ops.length];
@@ -158,13 +153,10 @@ public final class GroupGraph {
 
     private void place(int index) {
       int depth = 0;
-      long time = ops[index].hlc();
       for (int p : prev[index]) {
         depth = Math.max(depth, places[p].depth() + 1);
-        time = Math.max(time, times[p]);
       }
       places[index] = new Seniority(depth, ops[index].id());
-      times[index] = time;
       placed[count++] = index;
     }
 

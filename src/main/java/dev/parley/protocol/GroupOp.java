@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -17,6 +18,10 @@ public record GroupOp(
     List<Hash> prev,
     Terms terms,
     long hlc) {
+
+  /** Of several ops that revoke the same Add, the first in this order ends it. */
+  static final Comparator<GroupOp> EARLIEST_FIRST =
+      Comparator.comparingLong(GroupOp::hlc).thenComparing(GroupOp::id);
 
   public static GroupOp of(MemberOp op) {
     return of(op, op.terms());
@@ -43,7 +48,8 @@ public record GroupOp(
         op.title(),
         op.prev(),
         terms,
-        op.hlc());
+        // The extreme values mean "not a member" and "not revoked".
+        Math.max(1, Math.min(op.hlc(), Grant.OPEN - 1)));
   }
 
   public boolean isCreate() {
@@ -72,6 +78,19 @@ public record GroupOp(
   /** Whether its author steps down, or gives up a limited role. */
   public boolean isGivingUp() {
     return (isRevoking() || type == OpType.REMOVE) && target.equals(author);
+  }
+
+  /**
+   * Whether this op, if authorized, also revokes unseen joins of its target. A roster has a
+   * stricter rule of its own, and the node of a listed group only mirrors the roster.
+   */
+  public boolean isBanIn(GroupOp create) {
+    boolean isByNode = create.terms.has(Term.LISTED) && author.equals(create.author);
+    return type == OpType.REMOVE
+        && !role.isLimited()
+        && !target.equals(author)
+        && create.kind != ChatKind.NETWORK
+        && !isByNode;
   }
 
   /** The new key that a leave names; null for any other op. It has a meaning only in a roster. */

@@ -90,7 +90,8 @@ final class GroupResolver {
     LimitedResolver limited = new LimitedResolver(graph, byAdmins);
     BitSet counting = (BitSet) byAdmins.clone();
     counting.or(limited.counting());
-    Map<Integer, Revoker> revoked = revoke(byAdmins, counting, limited);
+    Bans bans = new Bans(graph, byAdmins);
+    Map<Integer, Revoker> revoked = revoke(byAdmins, counting, limited, bans);
     Set<Hash> countingIds = ids(counting);
     Map<Hash, Hash> revokers = new HashMap<>();
     revoked.forEach((add, revoker) -> revokers.put(graph.op(add).id(), revoker.op().id()));
@@ -105,6 +106,7 @@ final class GroupResolver {
         ids(limited.counting()),
         revokers,
         leaves,
+        ids(bans.inForce()),
         users(counting, revoked),
         limitedAdds(limited, revoked));
   }
@@ -198,10 +200,12 @@ final class GroupResolver {
 
   // Which Adds are revoked.
 
-  private Map<Integer, Revoker> revoke(BitSet byAdmins, BitSet counting, LimitedResolver limited) {
+  private Map<Integer, Revoker> revoke(
+      BitSet byAdmins, BitSet counting, LimitedResolver limited, Bans bans) {
     Map<Integer, LimitedAdd> limitedAdds = limited.adds();
     Revocations revocations = new Revocations(graph, graph.withAncestors(counting), byAdmins);
     limited.firstEnds().forEach(revocations::revoke);
+    bans.revokersOf(limited.counting()).forEach(revocations::revoke);
     revocations.find(
         select(op -> counting.get(op) && (graph.op(op).isAdd() || limitedAdds.containsKey(op))),
         (revoker, add) ->
@@ -263,7 +267,7 @@ final class GroupResolver {
       Grant grant = Grant.of(graph.place(add), graph.op(add), graph.time(add));
       Revoker revoker = revoked.get(add);
       if (revoker != null) {
-        grant = grant.revokedAt(revoker.time(), revoker.op());
+        grant = grant.revokedBy(revoker.op());
       }
       grants
           .computeIfAbsent(graph.op(add).target(), user -> new ArrayList<>(1))
@@ -282,7 +286,7 @@ final class GroupResolver {
         .forEach(
             (index, add) -> {
               Revoker revoker = revoked.get(index);
-              adds.put(add.id(), revoker == null ? add : add.revokedAt(revoker.time(), false));
+              adds.put(add.id(), revoker == null ? add : add.revokedAt(revoker.op().hlc(), false));
             });
     return adds;
   }

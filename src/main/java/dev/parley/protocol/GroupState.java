@@ -20,6 +20,7 @@ import java.util.function.Function;
  * @param limitedOps the ops that count because an invitation or a node may sign them
  * @param revokers for each revoked Add: the op that revokes it first
  * @param leaves those of the revokers that do not count: their author left or stepped down
+ * @param bans the removals in force that also revoke unseen joins
  * @param users everybody who was ever a member
  * @param limited the Adds of invitations and nodes that count, by id, oldest first
  */
@@ -31,12 +32,14 @@ public record GroupState(
     Set<Hash> limitedOps,
     Map<Hash, Hash> revokers,
     Set<Hash> leaves,
+    Set<Hash> bans,
     Map<Address, Membership> users,
     Map<Hash, LimitedAdd> limited) {
 
   private static final GroupState NOTHING =
       new GroupState(
-          null, null, List.of(), Set.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of());
+          null, null, List.of(), Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), Map.of(),
+          Map.of());
 
   public static GroupState of(Collection<MemberOp> ops) {
     return of(new GroupGraph(ops.stream().map(GroupOp::of).toList()));
@@ -108,7 +111,7 @@ public record GroupState(
         .values()
         .removeIf(its -> its.grants().stream().anyMatch(add -> add.place().depth() == 0));
     return new GroupState(
-        group, titled, heads, counting, limitedOps, revokers, leaves, people, limited);
+        group, titled, heads, counting, limitedOps, revokers, leaves, bans, people, limited);
   }
 
   /** Whether this is a channel in which all members may respond. */

@@ -113,7 +113,7 @@ public record LimitedAdd(
 
   /** This Add, revoked at {@code time} unless it was revoked earlier. */
   public LimitedAdd revokedAt(long time, boolean byAnEnd) {
-    return with(Math.min(until, time), ended || byAnEnd, used, lastUsed);
+    return with(Math.min(until, Math.max(from, time)), ended || byAnEnd, used, lastUsed);
   }
 
   /** This Add, with one more op that counts by it. */

@@ -106,9 +106,7 @@ final class LimitedResolver {
   }
 
   private int earlier(int one, int other) {
-    int byTime = Long.compare(graph.time(one), graph.time(other));
-    int order = byTime != 0 ? byTime : graph.op(one).id().compareTo(graph.op(other).id());
-    return order < 0 ? one : other;
+    return GroupOp.EARLIEST_FIRST.compare(graph.op(one), graph.op(other)) < 0 ? one : other;
   }
 
   private void count() {

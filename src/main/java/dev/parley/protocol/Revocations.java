@@ -24,7 +24,7 @@ final class Revocations {
    *
    * @param named the ops of the trunk that it names
    */
-  record Revoker(GroupOp op, int index, long time, int[] named) {}
+  record Revoker(GroupOp op, int index, int[] named) {}
 
   /** Whether an op revokes an Add that it is after. */
   interface Rule {
@@ -32,7 +32,7 @@ final class Revocations {
   }
 
   private static final Comparator<Revoker> EARLIER =
-      Comparator.comparingLong(Revoker::time).thenComparing(revoker -> revoker.op().id());
+      Comparator.comparing(Revoker::op, GroupOp.EARLIEST_FIRST);
 
   private final GroupGraph graph;
   private final BitSet trunk;
@@ -60,7 +60,7 @@ final class Revocations {
   }
 
   private Revoker revoker(int index) {
-    return new Revoker(graph.op(index), index, graph.time(index), graph.prev(index));
+    return new Revoker(graph.op(index), index, graph.prev(index));
   }
 
   private Revoker outside(GroupOp op) {
@@ -69,8 +69,8 @@ final class Revocations {
             .mapToInt(graph::indexOf)
             .filter(index -> index >= 0 && trunk.get(index))
             .toArray();
-    long time = Arrays.stream(named).mapToLong(graph::time).reduce(op.hlc(), Math::max);
-    return new Revoker(op, OUTSIDE, time, named);
+
+    return new Revoker(op, OUTSIDE, named);
   }
 
   /** Notes an op of the trunk that is known to revoke an Add. */

@@ -2,6 +2,7 @@ package dev.parley.cli;
 
 import dev.parley.cli.shell.Logging;
 import dev.parley.client.histories.SteeredDevices;
+import dev.parley.node.store.group.GraphResolverService;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +49,8 @@ final class SteeredNodeServer {
       JsonObject second = new JsonObject(input.readLine());
       if (first.equals("command")) {
         output.println(run(second));
+      } else if (first.equals("graphs")) {
+        GraphResolverService.run(Path.of(second.getString("directory")), input, output::println);
       } else if (first.equals("devices")) {
         SteeredDevices.run(second.getLong("aheadMs"), input, output);
       } else {

@@ -111,6 +111,9 @@ final class SampleDirectory {
     send(ben, new Recipient.Group(crew), "Grüße 👋");
     Receipt spam = send(ben, new Recipient.Group(crew), "purged");
 
+    await(ada.groups().add(crew, CEM.address(), Role.MEMBER));
+    await(ada.groups().remove(crew, CEM.address()));
+
     NetworkClient admin = NetworkClient.of(ada);
     await(admin.rename("Riverside"));
     await(admin.configure(SETTINGS));

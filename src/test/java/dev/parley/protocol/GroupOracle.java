@@ -60,12 +60,12 @@ public final class GroupOracle {
     for (MemberOp op : ops.stream().filter(op -> counts(op) || isLimitedOp(op)).toList()) {
       if (isAdd(op)) {
         boolean power = makesAdmin(op) && ends(op).isEmpty();
-        adds.add(describe(op.target(), op.key(), time(op), until(op), power));
+        adds.add(describe(op.target(), op.key(), op.hlc(), until(op), power));
       } else if (isLimitedAdd(op)) {
         long used =
             ops.stream().filter(it -> isLimitedOp(it) && it.prev().contains(op.key())).count();
         limited.add(
-            describe(op.target(), op.key(), time(op), until(op), limitedEnds(op).isEmpty()) + used);
+            describe(op.target(), op.key(), op.hlc(), until(op), limitedEnds(op).isEmpty()) + used);
       }
     }
     return titled.title() + heads + adds + limited;
@@ -73,8 +73,8 @@ public final class GroupOracle {
 
   private long until(MemberOp add) {
     return all.values().stream()
-        .filter(op -> takesBack(op, add))
-        .mapToLong(this::time)
+        .filter(op -> takesBack(op, add) || bans(op, add))
+        .mapToLong(op -> Math.max(op.hlc(), add.hlc()))
         .min()
         .orElse(Grant.OPEN);
   }
@@ -162,14 +162,6 @@ public final class GroupOracle {
     return depth(one) != depth(other)
         ? depth(one) < depth(other)
         : one.key().compareTo(other.key()) < 0;
-  }
-
-  private long time(MemberOp op) {
-    return once(
-        "time",
-        op,
-        null,
-        () -> Math.max(op.hlc(), namedOfTrunk(op).stream().mapToLong(this::time).max().orElse(0)));
   }
 
   private static boolean isAdd(MemberOp op) {
@@ -362,5 +354,29 @@ public final class GroupOracle {
       return op.type() == OpType.REMOVE && (leavesOrStepsDown(op) || isInTrunk && counts(op));
     }
     return leavesOrStepsDown(op) || isInTrunk && countsByOlderThan(op, add);
+  }
+
+  private boolean bans(MemberOp removal, MemberOp join) {
+    if (isRoster()
+        || !isLimitedOp(join)
+        || removal.type() != OpType.REMOVE
+        || removal.role().isLimited()
+        || !removal.target().equals(join.target())
+        || leavesOrStepsDown(removal)
+        || !ops.contains(removal)
+        || !counts(removal)) {
+      return false;
+    }
+    if (!create.terms().has(Term.LISTED)) {
+      return !isAfter(all.get(join.prev().get(0)), removal);
+    }
+    return !removal.author().equals(create.author())
+        && ops.stream()
+            .noneMatch(
+                op ->
+                    isAdd(op)
+                        && op.target().equals(join.target())
+                        && counts(op)
+                        && isAfter(op, removal));
   }
 }

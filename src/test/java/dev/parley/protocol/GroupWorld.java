@@ -22,6 +22,7 @@ public final class GroupWorld {
   private final Random random;
   private final Bytes nonce;
   private final ChatKind kind;
+  private final Terms createTerms;
 
   /** The keys that are mostly links and nodes; empty in a history without these roles. */
   private final List<Address> limited = new ArrayList<>();
@@ -52,14 +53,15 @@ public final class GroupWorld {
     this(seed, start, steps, false);
   }
 
-  /** A history in which there are links too, and mostly nodes: then the group is a roster. */
+  /** A history with links too: of a closed group, a listed group, or a roster with nodes. */
   public static GroupWorld withLinks(long seed, long start, int steps) {
     return new GroupWorld(seed, start, steps, true);
   }
 
   private GroupWorld(long seed, long start, int steps, boolean hasLinks) {
     random = new Random(seed);
-    kind = hasLinks && seed % 4 != 0 ? ChatKind.NETWORK : ChatKind.GROUP;
+    createTerms = hasLinks && seed % 4 == 2 ? Terms.NONE.with(Term.LISTED) : Terms.NONE;
+    kind = hasLinks && seed % 2 != 0 ? ChatKind.NETWORK : ChatKind.GROUP;
     nonce = Bytes.of(ByteBuffer.allocate(Limits.NONCE_BYTES).putLong(seed).array());
     this.start = start;
     now = start;
@@ -162,7 +164,8 @@ public final class GroupWorld {
     lastTs = Math.max(lastTs + 1, ms);
     Signed signed = new Signed(author, lastTs, NODE, SigningString.PLAIN, SIGNATURE, Hlc.of(ms, 0));
     return type == OpType.CREATE
-        ? MemberOp.create(kind, nonce, title, signed)
+        ? MemberOp.of(
+            chat(), author, type, role, kind, nonce, title, List.of(), createTerms, signed)
         : MemberOp.of(
             chat(),
             target,

@@ -137,7 +137,7 @@ final class SimListedGroups {
         (switch (task.action()) {
               case ADD_LINK -> Draft.add(node, roster.newKey().address(), Role.INVITATION);
               case APPOINT_SENIOR, APPOINT -> Draft.add(node, task.person(), Role.ADMIN);
-              case DEMOTE -> Draft.add(node, task.person(), Role.MEMBER);
+              case DEMOTE, UNBAN -> Draft.add(node, task.person(), Role.MEMBER);
               case CONFIRM ->
                   new Draft(node, OpType.CONFIGURE, node.address(), Role.MEMBER, Terms.NONE, null);
               case REMOVE, REMOVE_STRANGER -> Draft.remove(node, task.person(), Role.MEMBER);
@@ -172,6 +172,8 @@ final class SimListedGroups {
       Map<Address, Membership> members =
           Memberships.members(GroupState.of(ops.getOrDefault(group.chat(), List.of())));
       members.remove(group.node().signer().address());
+      // The node leaves a key alone that no op of the roster names.
+      members.keySet().retainAll(ops.get(roster.id()).stream().map(MemberOp::target).toList());
       members.forEach(
           (user, its) -> {
             boolean isSenior = its.isAdmin() && its.seniorGrant().place().depth() == 1;

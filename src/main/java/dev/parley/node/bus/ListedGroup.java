@@ -74,8 +74,10 @@ public record ListedGroup(
     APPOINT_SENIOR,
     APPOINT,
     DEMOTE,
+    /** Adds a banned admin of the network who has joined. */
+    UNBAN,
     REMOVE,
-    /** Removes a key that the roster does not know, or that waits for approval. */
+    /** Removes a key whose add in the roster has become unauthorized. */
     REMOVE_STRANGER
   }
 }

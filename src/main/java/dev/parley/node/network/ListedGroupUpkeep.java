@@ -156,7 +156,7 @@ final class ListedGroupUpkeep {
       case APPOINT_SENIOR ->
           ops.makeAfter(task.create(), task.kind(), Change.add(task.person(), Role.ADMIN));
       case APPOINT -> ops.make(Change.add(task.person(), Role.ADMIN));
-      case DEMOTE -> ops.make(Change.add(task.person(), Role.MEMBER));
+      case DEMOTE, UNBAN -> ops.make(Change.add(task.person(), Role.MEMBER));
       case REMOVE -> ops.make(Change.remove(task.person(), Role.MEMBER));
       case REMOVE_STRANGER ->
           mayRemoveStranger()

@@ -65,7 +65,7 @@ final class GroupVerifier {
               "has a wrong length");
       default -> {
         int form = key[GroupKeys.FORM] & 0xff;
-        if (form >= GroupKeys.CREATE && form != GroupKeys.REPLACED && form != GroupKeys.APPROVAL) {
+        if (form >= GroupKeys.CREATE && (form < GroupKeys.REPLACED || form > GroupKeys.BAN)) {
           index(key, value);
         }
       }

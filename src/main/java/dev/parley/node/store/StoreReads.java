@@ -108,7 +108,7 @@ public final class StoreReads {
     rosterRows = new RosterRows(database);
     rosterHistory = new RosterHistory(database);
     invitations = new Invitations(groups, roster, nowMs);
-    listedGroups = new ListedGroups(database, purged::takesChat, nowMs);
+    listedGroups = new ListedGroups(database, purged::takesChat);
     storage = new StorageReads(database, listedGroups);
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();

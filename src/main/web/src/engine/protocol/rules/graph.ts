@@ -7,8 +7,6 @@ const MAX_CHECKS = 5_000_000;
 
 export class TooComplex extends Error {}
 
-export const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
-
 /** A bit set of op indexes. */
 class Bits {
   private readonly words: Uint32Array;
@@ -34,8 +32,6 @@ class Bits {
 export class Graph {
   readonly ops: readonly Op[];
   readonly indexOf = new Map<string, number>();
-  /** When each op takes effect. */
-  readonly times: bigint[] = [];
   private readonly pasts: Bits[] = [];
   private checks = 0;
 
@@ -44,15 +40,12 @@ export class Graph {
     this.ops.forEach((op, i) => {
       const past = new Bits(i);
       if (i > 0) past.add(0);
-      let time = BigInt(op.hlc);
       for (const named of this.named(op)) {
         past.add(named);
         past.addAll(this.pasts[named]!);
-        time = later(time, this.times[named]!);
       }
       this.indexOf.set(op.op_id, i);
       this.pasts.push(past);
-      this.times.push(time);
     });
   }
 

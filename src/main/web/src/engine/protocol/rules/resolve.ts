@@ -7,7 +7,8 @@ import { descriptionIn, pinsIn } from '../group-info';
 import { isLimited, type OpRole } from '../records';
 import { hasFlag, historyIn, Term } from '../terms';
 import { countAdminOps, isAdd, type Powers } from './admins';
-import { Graph, later, TooComplex } from './graph';
+import { findBans } from './bans';
+import { Graph, TooComplex } from './graph';
 import { countLimitedOps, type Limited } from './limited';
 
 /** Resolving more ops would block the page for seconds. */
@@ -70,6 +71,8 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   };
 }
 
+const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
+
 /** Whether an op takes a role from its target, if its author may do that. */
 function takes(op: Op, role: OpRole): boolean {
   if (op.op === 'remove') return isLimited(role) ? op.role === role : !isLimited(op.role);
@@ -87,29 +90,32 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
     if (powers[i] !== undefined && mayTake(op)) append(removals, op.target, i);
   });
   // A leave names only what it names of the trunk. So it needs no other ops, and its past may be incomplete.
-  const leaves = new Map<Address, { op: Op; named: number[]; time: bigint }[]>();
+  const leaves = new Map<Address, { op: Op; named: number[] }[]>();
   for (const op of all.filter(op => op.author === op.target && mayTake(op))) {
     const named = graph.named(op).filter(i => trunk.has(i));
-    append(leaves, op.target, { op, named, time: named.map(i => graph.times[i]!).reduce(later, BigInt(op.hlc)) });
+    append(leaves, op.target, { op, named });
   }
 
+  const bans = findBans(graph, powers);
   return counting.flatMap(add => {
     const { op, op_id, target, author, ...fields } = graph.ops[add]!;
     const role = add === 0 ? 'admin' : fields.role;
     if (add > 0 && (op !== 'add' || (isLimited(role) && !limited.adds.has(add)))) return [];
+    const link = limited.ops.get(add);
+    const reaches = (removal: number): boolean => graph.isAfter(removal, add) || (!!link && bans(removal, add));
     const ends =
       limited.adds.get(add)?.ends ??
       (removals.get(target) ?? []).filter(
-        i => graph.isAfter(i, add) && takes(graph.ops[i]!, role) && (role === 'member' || powers[i]! < add),
+        i => reaches(i) && takes(graph.ops[i]!, role) && (role === 'member' || powers[i]! < add),
       );
     const left = (leaves.get(target) ?? []).filter(({ op, named }) => {
       graph.countCheck();
       return takes(op, role) && named.some(i => i === add || graph.isAfter(i, add));
     });
-    const [first] = [...ends.map(i => ({ op: graph.ops[i]!, time: graph.times[i]! })), ...left].sort(
-      (a, b) => Number(a.time - b.time) || (a.op.op_id < b.op.op_id ? -1 : 1),
+    const [first] = [...ends.map(i => graph.ops[i]!), ...left.map(({ op }) => op)].sort(
+      (a, b) => Number(BigInt(a.hlc) - BigInt(b.hlc)) || (a.op_id < b.op_id ? -1 : 1),
     );
-    const link = limited.ops.get(add);
+    const from = BigInt(fields.hlc);
     return {
       add: op_id,
       user: target,
@@ -117,9 +123,9 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
       addedBy: link?.maker ?? author,
       signer: author,
       byLink: link !== undefined,
-      from: graph.times[add]!,
-      until: first?.time,
-      endedBy: first?.op,
+      from,
+      until: first && later(from, BigInt(first.hlc)),
+      endedBy: first,
     };
   });
 }

@@ -112,6 +112,9 @@ public final class GroupReplay {
   private void derive() {
     state.users().forEach((user, its) -> wanted.putAll(GroupRows.rowsOf(chat, user, its)));
     state.limited().values().forEach(add -> wanted.putAll(GroupRows.rowsOf(chat, add)));
+    state
+        .bans()
+        .forEach(id -> wanted.putAll(GroupRows.rowsOfBan(chat, graph.op(graph.indexOf(id)))));
     BitSet counting = new BitSet();
     BitSet byAdmins = new BitSet();
     for (Hash id : state.counting()) {
@@ -181,7 +184,7 @@ public final class GroupReplay {
     }
     byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
     deleteObsolete(GroupKeys.PLACE, end);
-    deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.APPROVAL + 1)));
+    deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.BAN + 1)));
     if (deletionBytes < 0) {
       changes.add(new Change(Column.REPLAYS, chat.view(), new byte[0]));
       return;

@@ -13,6 +13,7 @@ import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Seniority;
@@ -112,6 +113,10 @@ final class IncrementalUpdate {
     if (isNamedByLeave(op) || op.isAdd() && change.membership(op.target()) == null) {
       return false;
     }
+    // Whether an Add lifts a ban, or is revoked by it, depends on ancestry.
+    if (op.isAdd() && (isLimitedOp || group.group().isListed()) && rows.hasBan(chat, op.target())) {
+      return false;
+    }
     if (limited != null) {
       change.limited(limited);
     } else if (op.isAdd()) {
@@ -188,7 +193,7 @@ final class IncrementalUpdate {
       change.membership(
           op.author(),
           membership.grants().stream()
-              .map(grant -> seenGrants.contains(grant) ? grant.revokedAt(place.time(), op) : grant)
+              .map(grant -> seenGrants.contains(grant) ? grant.revokedBy(op) : grant)
               .toList());
     } else if (seenAdds.isEmpty()) {
       return true;
@@ -242,6 +247,7 @@ final class IncrementalUpdate {
         || mayInvalidateUnseen()
         || !endPowerOfThoseWhoLeft(power)
         || !revokeGrants(power)
+        || !recordBan()
         || !endLimitedAdds()) {
       return false;
     }
@@ -308,10 +314,22 @@ final class IncrementalUpdate {
         return false;
       }
       Grant left = overrules ? grant.withoutPower() : grant;
-      grants.add(revokes ? left.revokedAt(place.time(), op) : left);
+      grants.add(revokes ? left.revokedBy(op) : left);
     }
     change.membership(op.target(), grants);
     return true;
+  }
+
+  private boolean recordBan() {
+    // A purge may have deleted the create.
+    MemberOp create = op.type() == OpType.REMOVE ? rows.op(chat, group.created()) : null;
+    if (create == null || !op.isBanIn(GroupOp.of(create))) {
+      return true;
+    }
+    change.rows(GroupRows.rowsOfBan(chat, op));
+    return change.membership(op.target()).grants().stream()
+        .allMatch(
+            grant -> isSeen(grant) || grant.until() < op.hlc() || rows.linkOf(chat, grant) == null);
   }
 
   /** Whether the op may replace another one as the first that revokes an Add. */

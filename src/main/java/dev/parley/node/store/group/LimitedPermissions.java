@@ -12,6 +12,7 @@ import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
 import java.util.Objects;
 
@@ -123,8 +124,21 @@ final class LimitedPermissions {
     Address newcomer = op.target();
     return op.role() == Role.NODE
         ? rows.limited(where, newcomer).anyMatch(add -> add.role() == Role.NODE && add.ended())
-        : roster.retired().isLockedOut(newcomer)
-            || rows.member(where, newcomer).wasRemovedAfter(link.from());
+        : roster.retired().isLockedOut(newcomer) || isBanned(where, link);
+  }
+
+  /**
+   * Whether the link is known not to be after a ban. If the two are concurrent, that may show only
+   * once a join is resolved. With too many grants for a row, a ban is assumed.
+   */
+  private boolean isBanned(Hash where, LimitedAdd link) {
+    Membership membership = rows.member(where, op.target()).membership();
+    return membership == null
+        || membership.grants().stream()
+            .anyMatch(grant -> grant.removed() && link.equals(rows.linkOf(where, grant)))
+        || rows.bansOf(where, op.target())
+            .map(ban -> rows.place(where, ban))
+            .anyMatch(ban -> ban != null && ban.depth() >= link.place().depth());
   }
 
   /** A node invites only successors. */

@@ -12,7 +12,6 @@ import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,9 +36,6 @@ public final class ListedGroups {
   /** Of one group. A flood of them must not crowd out the other tasks. */
   private static final int STRANGERS_AT_ONCE = 20;
 
-  /** A join of a group can arrive before the join of the network, or before the approval. */
-  private static final long GRACE_MS = 60_000;
-
   /** What the roster says of a key. */
   private record Person(Standing standing, List<Address> keys) {}
 
@@ -48,14 +43,12 @@ public final class ListedGroups {
   private final GroupRows rows;
   private final RosterRows roster;
   private final Predicate<Hash> isPurged;
-  private final LongSupplier nowMs;
 
-  public ListedGroups(Database database, Predicate<Hash> isPurged, LongSupplier nowMs) {
+  public ListedGroups(Database database, Predicate<Hash> isPurged) {
     this.database = database;
     this.rows = new GroupRows(database);
     this.roster = new RosterRows(database);
     this.isPurged = isPurged;
-    this.nowMs = nowMs;
   }
 
   public ListedGroup.Page page(Query.ListedGroups asked) {
@@ -139,7 +132,7 @@ public final class ListedGroups {
   private boolean addTasks(
       Hash chat, ListedRules rules, Map<Address, Person> people, List<Task> tasks) {
     Optional.ofNullable(rules.groupTask()).ifPresent(tasks::add);
-    boolean isComplete = true;
+    rules.unbanTasks().limit(MAX_TASKS).forEach(tasks::add);
     int strangers = 0;
     for (Iterator<Map.Entry<Address, MemberRow>> all = rows.userRows(chat).iterator();
         all.hasNext(); ) {
@@ -155,14 +148,13 @@ public final class ListedGroups {
           people.computeIfAbsent(
               user.getKey(),
               key -> new Person(roster.standing(key), ListedRules.keysOf(roster, key)));
-      boolean isStranger = ListedRules.isUnknown(person.standing());
-      if (isStranger && nowMs.getAsLong() - Hlc.physicalMs(member.since()) < GRACE_MS) {
-        isComplete = false;
-      } else if (!isStranger || strangers++ < STRANGERS_AT_ONCE) {
-        Optional.ofNullable(rules.taskFor(member, person.standing(), person.keys()))
-            .ifPresent(tasks::add);
+      Task task = rules.taskFor(member, person.standing(), person.keys());
+      if (task != null
+          && (task.action() != ListedGroup.Action.REMOVE_STRANGER
+              || strangers++ < STRANGERS_AT_ONCE)) {
+        tasks.add(task);
       }
     }
-    return isComplete;
+    return true;
   }
 }

@@ -25,11 +25,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Seniority;
 import dev.parley.protocol.Term;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +36,9 @@ final class ListedRules {
 
   /** How often a member may join one group in a day. */
   private static final int MAX_JOINS_A_DAY = 3;
+
+  /** A hostile node can store any number of unauthorized adds of one key. */
+  private static final int MAX_CHECKED_ADDS = 4;
 
   /** The depth of an op that names only the create. */
   private static final int SENIOR_DEPTH = 1;
@@ -52,9 +51,6 @@ final class ListedRules {
   private final Hash chat;
   private final GroupRow group;
   private final Address node;
-
-  /** The times at which the node's own removals took effect; null until they are needed. */
-  private Set<Long> removalsByNode;
 
   private ListedRules(GroupRows rows, RosterRows roster, Hash chat, GroupRow group, Address node) {
     this.rows = rows;
@@ -153,43 +149,42 @@ final class ListedRules {
         .orElse(null);
   }
 
-  /** Whether a person has removed one of these keys, and no admin has added one of them since. */
+  /**
+   * Whether one of a person's keys is banned, and no admin has added a newer one. The group rules
+   * cover only the banned key itself: successors are known to the roster alone.
+   */
   private boolean isBanned(List<Address> keys) {
-    List<MemberRow> all = keys.stream().map(key -> rows.member(chat, key)).toList();
-    if (all.stream().noneMatch(MemberRow::hasLostRole)
-        || roster.standing(keys.get(0)) == Standing.ADMIN) {
+    if (roster.standing(keys.get(0)) == Standing.ADMIN) {
       return false;
     }
-    if (all.stream().anyMatch(row -> row.membership() == null)) {
-      // With too many adds for a row, a removal cannot be ruled out. An admin's add still works.
-      return !all.get(0).isMember();
+    for (Address key : keys) {
+      MemberRow row = rows.member(chat, key);
+      // With too many grants for a row, the daily limit of joins cannot be checked.
+      if (row.membership() == null || rows.hasBan(chat, key)) {
+        return !row.isMember();
+      }
+      if (row.membership().grants().stream().anyMatch(grant -> rows.linkOf(chat, grant) == null)) {
+        return false;
+      }
     }
-    OptionalLong removed =
-        all.stream()
-            .flatMap(row -> row.membership().departures().stream())
-            .filter(grant -> grant.removed() && !isRemovedByNode(grant))
-            .mapToLong(Grant::until)
-            .max();
-    return removed.isPresent()
-        && all.stream()
-            .flatMap(row -> row.membership().grants().stream())
-            .noneMatch(
-                grant -> grant.until() > removed.getAsLong() && rows.linkOf(chat, grant) == null);
+    return false;
   }
 
-  /** A grant knows only when it was taken back, so the op is found by its time. */
-  private boolean isRemovedByNode(Grant grant) {
-    if (removalsByNode == null) {
-      removalsByNode =
-          rows.signedBy(chat, node)
-              .map(id -> rows.op(chat, id))
-              .filter(op -> op != null && op.type() == OpType.REMOVE)
-              .map(op -> rows.place(chat, op.key()))
-              .filter(Objects::nonNull)
-              .map(OpPlace::time)
-              .collect(Collectors.toSet());
-    }
-    return removalsByNode.contains(grant.until());
+  /** Whether a banned admin of the network has joined, and needs the add that lifts the ban. */
+  boolean awaitsUnban(Address key) {
+    Hash link = link();
+    return link != null
+        && roster.standing(key) == Standing.ADMIN
+        && rows.role(chat, key) == null
+        && rows.hasBan(chat, key)
+        && rows.addedBy(chat, link)
+            .filter(join -> join.getValue().equals(key))
+            .map(join -> rows.place(chat, join.getKey()))
+            .anyMatch(join -> join != null && join.part() == OpPlace.Part.LOOSE);
+  }
+
+  Stream<Task> unbanTasks() {
+    return rows.bannedUsers(chat).filter(this::awaitsUnban).map(key -> task(Action.UNBAN, key));
   }
 
   /** Why the node refuses a join of its own client; null if it does not. */
@@ -203,7 +198,7 @@ final class ListedRules {
     }
     if (roster.standing(newcomer) == Standing.ADMIN) {
       // The group's own admins can reach each of the limits on purpose.
-      return null;
+      return awaitsUnban(newcomer) ? Refusal.GROUP_BUSY : null;
     }
     if (isBanned(keysOf(roster, newcomer))) {
       return Refusal.NEWCOMER_REMOVED;
@@ -249,8 +244,11 @@ final class ListedRules {
   Task taskFor(MemberRow member, Standing standing, List<Address> keys) {
     Address key = keys.get(0);
     boolean isSenior = member.isAdmin() && member.rank().depth() == SENIOR_DEPTH;
-    if (isUnknown(standing)) {
-      return task(Action.REMOVE_STRANGER, key);
+    if (standing == Standing.STRANGER || standing == Standing.WAITING) {
+      // A missing op proves nothing: it may be late, or lost in a restore.
+      return standing == Standing.STRANGER && hasUnauthorizedAdd(key)
+          ? task(Action.REMOVE_STRANGER, key)
+          : null;
     }
     if (!standing.isPerson() || isBanned(keys)) {
       return task(Action.REMOVE, key);
@@ -272,9 +270,12 @@ final class ListedRules {
     return hasInherited && !wasAppointed(earlier) ? task(Action.DEMOTE, key) : null;
   }
 
-  /** Whether no op of the roster has let a key in, or put it out. */
-  static boolean isUnknown(Standing standing) {
-    return standing == Standing.STRANGER || standing == Standing.WAITING;
+  /** Whether the roster has an add of a stranger that does not just wait for its ancestors. */
+  private boolean hasUnauthorizedAdd(Address stranger) {
+    Hash id = roster.id();
+    return rows.rosterAddsOf(id, stranger)
+        .limit(MAX_CHECKED_ADDS)
+        .anyMatch(add -> new OpPast(rows, id, List.of(), List.of(add)).missing() == null);
   }
 
   private boolean isInherited(Grant grant) {
@@ -298,7 +299,9 @@ final class ListedRules {
                   grant ->
                       its.isMember()
                           ? grant.isOpen()
-                          : grant.until() == its.removedAt() && isRemovedByNode(grant))
+                          : grant.until() == its.removedAt()
+                              && grant.removed()
+                              && !rows.hasBan(chat, key))
               .toList();
       if (last.isEmpty() || !last.stream().allMatch(this::isInherited)) {
         return !last.isEmpty();

@@ -200,7 +200,8 @@ public final class MemberWrites {
     batch.flushIfTouched(chat);
     OpPlace place = groups.place(chat, op.key());
     if (place != null && !halfWritten.contains(chat)) {
-      return leavesTargetIn(op, place) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
+      Refusal refusal = leavesTargetIn(op, place) ? Refusal.STALE_PREV : refusalOfBannedJoin(op);
+      return refusal == null ? success : Outcome.refused(op.key(), refusal);
     }
     if (frozen.containsKey(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
@@ -226,6 +227,20 @@ public final class MemberWrites {
             && target.membership().grants().stream()
                 .anyMatch(grant -> grant.isOpen() && grant.place().isOlderThan(removal));
     return hasOlderGrant || groups.row(op.chat()).heads().contains(op.key());
+  }
+
+  /** Returns null unless the op is a join that a ban has revoked. */
+  private Refusal refusalOfBannedJoin(MemberOp op) {
+    Hash chat = op.chat();
+    if (LimitedPermissions.namedAdd(groups, chat, GroupOp.of(op)) == null
+        || groups.role(chat, op.target()) != null
+        || !groups.hasBan(chat, op.target())) {
+      return null;
+    }
+    ListedRules listed = ListedRules.of(groups, rosterRows, chat);
+    return listed != null && listed.awaitsUnban(op.target())
+        ? Refusal.GROUP_BUSY
+        : Refusal.NEWCOMER_REMOVED;
   }
 
   /** The final outcome of a record, after {@link #replayAll}. */
@@ -265,12 +280,10 @@ public final class MemberWrites {
       batch.restamped(op, Tag.user(op.target()), Tag.group(op.chat()));
     }
     boolean matters =
-        place != null
-            ? place.time() == held.hlc()
-            : GroupOp.of(op).isGivingUp() && groups.hasAdd(op.chat(), op.author());
+        place != null || GroupOp.of(op).isGivingUp() && groups.hasAdd(op.chat(), op.author());
     boolean movesTime = matters && op.hlc() < held.hlc();
     if (movesTime || op.hlc() < held.hlc() && postponed.containsKey(op.chat())) {
-      // The descendants of the op may now take effect earlier, too.
+      // The op now takes effect earlier.
       postpone(op.chat());
     }
     return Outcome.stored(op.key(), op.hlc());

@@ -45,8 +45,9 @@ public enum Column implements Family {
   /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
   DIGESTS(0);
 
-  /** The database of the network's records. A new format needs a migration in the last list. */
-  public static final DatabaseLayout LAYOUT = new DatabaseLayout(10, List.of(values()));
+  /** The database of the network's records. A new format needs a migration. */
+  public static final DatabaseLayout LAYOUT =
+      new DatabaseLayout(11, List.of(values()), Migrations.ALL);
 
   private final int prefixLength;
 

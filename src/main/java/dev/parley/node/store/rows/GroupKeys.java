@@ -2,6 +2,7 @@ package dev.parley.node.store.rows;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Seniority;
@@ -89,6 +90,12 @@ public final class GroupKeys {
   /** {@code op_id[32]}: the same for an admin's invitation with approval. */
   public static final byte APPROVAL = 21;
 
+  /** {@code target[20] op_id[32]}: a removal in force that also revokes unseen joins. */
+  public static final byte BAN = 22;
+
+  /** {@code target[20] op_id[32]}: an Add of a person in a roster, whether authorized or not. */
+  static final byte ROSTER_ADD = 23;
+
   public static final int FORM = Hash.LENGTH;
 
   private static final int BODY = FORM + 1;
@@ -149,6 +156,9 @@ public final class GroupKeys {
     keys.add(of(chat, AUTHOR, op.author(), flag(op.isGivingUp()), op.id()));
     if (op.isGivingUp()) {
       op.prev().forEach(named -> keys.add(of(chat, NAMED, named, op.author(), op.id())));
+    }
+    if (op.isAdd() && op.kind() == ChatKind.NETWORK) {
+      keys.add(of(chat, ROSTER_ADD, op.target(), op.id()));
     }
     if (op.successor() != null) {
       keys.add(of(chat, SUCCESSOR, op.author(), op.successor(), op.id()));

@@ -228,6 +228,27 @@ public final class GroupRows {
     return ids(GroupKeys.leavesOf(chat, author));
   }
 
+  /**
+   * The ids of the bans of a user that are in force. In a closed group, newer links bypass them.
+   */
+  public Stream<Hash> bansOf(Hash chat, Address user) {
+    return ids(GroupKeys.of(chat, GroupKeys.BAN, user));
+  }
+
+  public boolean hasBan(Hash chat, Address user) {
+    return bansOf(chat, user).findAny().isPresent();
+  }
+
+  public Stream<Address> bannedUsers(Hash chat) {
+    return scan(GroupKeys.prefix(chat, GroupKeys.BAN), (key, none) -> GroupKeys.userOf(key))
+        .distinct();
+  }
+
+  /** The ids of a roster's stored Adds of a person, whether authorized or not. */
+  public Stream<Hash> rosterAddsOf(Hash roster, Address person) {
+    return ids(GroupKeys.of(roster, GroupKeys.ROSTER_ADD, person));
+  }
+
   /** The invitation by which a grant counts; null if it is an admin's op. */
   public LimitedAdd linkOf(Hash chat, Grant grant) {
     OpPlace place = grant.isAdmin() ? null : place(chat, grant.place().op());
@@ -352,5 +373,9 @@ public final class GroupRows {
         NOTHING,
         Bytes.of(GroupKeys.of(chat, GroupKeys.BLOCKED, op)),
         missing.view());
+  }
+
+  public static Map<Bytes, byte[]> rowsOfBan(Hash chat, GroupOp ban) {
+    return Map.of(Bytes.of(GroupKeys.of(chat, GroupKeys.BAN, ban.target(), ban.id())), NOTHING);
   }
 }

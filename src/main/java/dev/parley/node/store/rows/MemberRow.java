@@ -67,14 +67,6 @@ public record MemberRow(
     return membership == null ? since : membership.removedAt();
   }
 
-  /**
-   * Whether an admin has removed the user after this time. With too many grants, that is assumed.
-   */
-  public boolean wasRemovedAfter(long time) {
-    return membership == null
-        || membership.grants().stream().anyMatch(grant -> grant.removed() && grant.until() > time);
-  }
-
   /** Whether an op that the user signs may count. */
   public boolean mayHavePower() {
     return membership == null || membership.grants().stream().anyMatch(Grant::power);

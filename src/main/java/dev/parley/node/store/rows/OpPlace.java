@@ -32,12 +32,10 @@ public record OpPlace(int depth, long time, Part part, List<Hash> prev) {
   /** The place of an op that names ops with these places. */
   public static OpPlace after(Collection<OpPlace> named, GroupOp op, Part part) {
     int depth = 0;
-    long time = op.hlc();
     for (OpPlace place : named) {
       depth = Math.max(depth, place.depth + 1);
-      time = Math.max(time, place.time);
     }
-    return new OpPlace(depth, time, part, part == Part.LEAVE ? List.of() : op.prev());
+    return new OpPlace(depth, op.hlc(), part, part == Part.LEAVE ? List.of() : op.prev());
   }
 
   public static OpPlace of(byte[] value) {

@@ -511,14 +511,48 @@ class ListedGroupsTest {
   }
 
   @Test
-  void a_stranger_is_not_removed_at_once_since_his_join_of_the_network_may_be_late() {
-    TestUser stranger = network.stranger();
-    smuggle(stranger);
-    Query.UpkeepOf upkeep = new Query.UpkeepOf(network.node.key.address(), List.of(juniors.id()));
-    assertThat(this.<ListedGroup.Upkeep>ask(reader -> reader.upkeep(upkeep)))
-        .isEqualTo(new ListedGroup.Upkeep(List.of(), List.of(juniors.id())));
-    // Else the node removes him a minute later, out of the daily budget that another test counts.
-    remove(ben, stranger);
+  void a_member_stays_whose_join_of_the_network_is_missing_after_a_restore() {
+    long ago = System.currentTimeMillis() - 300_000;
+    ListedGroupOps signer = new ListedGroupOps(network.node.id);
+    ListedGroupOps.Draft draft =
+        new ListedGroupOps.Draft(
+            ChatKind.GROUP, Bytes.of(new byte[Limits.NONCE_BYTES]), "Restored", Terms.NONE);
+    List<MemberOp> ops =
+        new ArrayList<>(signer.create(network.node.key, draft, ben.address(), ago));
+    Hash chat = ops.get(0).chat();
+    ops.add(signer.join(chat, ChatKind.GROUP, ops.get(1).key(), network.stranger().address(), ago));
+    network.node.store(
+        ops.stream().<SignedRecord>map(op -> op.stamped(Hlc.of(ago, 0))).toList(),
+        Submission.Source.REPLICA);
+
+    Query.UpkeepOf upkeep = new Query.UpkeepOf(network.node.key.address(), List.of(chat));
+    await()
+        .until(
+            () ->
+                ask(reader -> reader.upkeep(upkeep))
+                    .equals(new ListedGroup.Upkeep(List.of(), List.of())));
+
+    assertThat(
+            ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), chat)))
+                .members())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void the_node_lifts_the_ban_of_an_admin_of_the_network_only_when_she_joins() {
+    enter(mara);
+    remove(ben, mara);
+    change(ada, network.roster, OpType.ADD, mara.address(), Role.ADMIN, Terms.NONE);
+    awaitUpkeep();
+    assertThat(roleOf(mara)).isNull();
+
+    enter(mara);
+    assertThat(roleOf(mara)).isNotNull();
+    awaitRole(mara, Role.ADMIN);
+
+    remove(mara, mara);
+    awaitUpkeep();
+    assertThat(roleOf(mara)).isNull();
   }
 
   @Test
@@ -663,10 +697,20 @@ class ListedGroupsTest {
     List<MemberOp> ops =
         new ArrayList<>(signer.create(network.node.key, draft, ben.address(), ago));
     Hash chat = ops.get(0).chat();
+    List<MemberOp> unauthorized = new ArrayList<>();
+    List<Hash> rosterHeads =
+        ask(reader ->
+                reader.members(new Query.Members(ada.address(), network.roster.id(), 1, null)))
+            .heads();
     for (int i = 0; i < 230; i++) {
-      ops.add(
-          signer.join(chat, ChatKind.GROUP, ops.get(1).key(), SigningKey.random().address(), ago));
+      Address stranger = SigningKey.random().address();
+      unauthorized.add(
+          signed(
+              ben,
+              op(ben, network.roster, OpType.ADD, stranger, Role.MEMBER, Terms.NONE, rosterHeads)));
+      ops.add(signer.join(chat, ChatKind.GROUP, ops.get(1).key(), stranger, ago));
     }
+    network.receive(unauthorized);
     Supplier<ListedGroup> group =
         () -> ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), chat)));
 

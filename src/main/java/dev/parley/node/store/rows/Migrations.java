@@ -1,0 +1,51 @@
+package dev.parley.node.store.rows;
+
+import dev.parley.node.store.db.MigratingDatabase;
+import dev.parley.node.store.db.Migration;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.RecordCodec;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.rocksdb.RocksDBException;
+
+/** The migrations of the database of records, oldest first. */
+final class Migrations {
+
+  static final List<Migration> ALL =
+      List.of(new Migration(10, "resolve all groups again", Migrations::resolveGroups));
+
+  private static final byte[] EMPTY = {};
+
+  private Migrations() {}
+
+  /**
+   * Format 11 has rows for bans and for the roster's adds, and ops no longer inherit timestamps.
+   */
+  private static void resolveGroups(MigratingDatabase database) throws RocksDBException {
+    byte opForm = 0;
+    byte rosterAddForm = 23;
+    database.forEach("chats_meta", (chat, row) -> database.put("replays", chat, EMPTY));
+    database.forEach(
+        "members",
+        (key, value) -> {
+          if (key[Hash.LENGTH] == opForm
+              && RecordCodec.decode(Domain.MEMBERS, value) instanceof MemberOp op
+              && op.kind() == ChatKind.NETWORK
+              && op.type() == OpType.ADD
+              && !op.role().isLimited()) {
+            ByteBuffer index = ByteBuffer.allocate(key.length + Address.LENGTH);
+            index
+                .put(op.chat().view())
+                .put(rosterAddForm)
+                .put(op.target().view())
+                .put(op.key().view());
+            database.put("members", index.array(), EMPTY);
+          }
+        });
+  }
+}
