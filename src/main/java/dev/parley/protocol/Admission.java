@@ -22,8 +22,17 @@ public enum Admission {
     return Math.max(0, Math.floorDiv(nowMs - retention.toMillis(), Hlc.DAY_MS) * Hlc.DAY_MS);
   }
 
+  /**
+   * Whether records are accepted and synced however far ahead their timestamps are. A refused op
+   * would block all its descendants, removals included. In an open network, strangers could abuse
+   * this.
+   */
+  public static boolean acceptsFuture(Domain domain, boolean isPrivate) {
+    return isPrivate && domain == Domain.MEMBERS;
+  }
+
   /** Applies the rules. Nodes agree, since the result depends on the arguments alone. */
-  public static Admission of(SignedRecord record, long nowMs, long cutoffMs) {
+  public static Admission of(SignedRecord record, long nowMs, long cutoffMs, boolean isPrivate) {
     long physical = Hlc.physicalMs(record.hlc());
     if (Math.abs(physical - record.signed().originTs()) > Limits.MAX_STAMP_DISTANCE_MS) {
       return RESTAMPED;
@@ -31,7 +40,7 @@ public enum Admission {
     if (record instanceof ReadMark mark && !mark.isWithin(physical)) {
       return NOT_YET_READ;
     }
-    if (physical > nowMs + Limits.MAX_DRIFT_MS) {
+    if (physical > nowMs + Limits.MAX_DRIFT_MS && !acceptsFuture(record.domain(), isPrivate)) {
       return TOO_NEW;
     }
     return record.domain().expires() && physical < cutoffMs ? AGED : ACCEPTABLE;

@@ -92,6 +92,6 @@ class AdmissionTest {
           case READS -> ReadMark.of(random.hash(), 1, signed);
           case FILES -> FileRecord.dialog(random.address(), random.hash(), 1, signed);
         };
-    return Admission.of(record, NOW, cutoffMs);
+    return Admission.of(record, NOW, cutoffMs, false);
   }
 }

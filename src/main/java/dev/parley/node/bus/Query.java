@@ -25,6 +25,7 @@ public sealed interface Query
         Query.CurrentRoster,
         Query.StandingsOf,
         Query.StoredBy,
+        Query.ConfirmedTime,
         Query.LargestAuthors,
         Query.UnusedGroups,
         Query.MissingWrites,
@@ -145,6 +146,9 @@ public sealed interface Query
 
   /** How many bytes a user stores, answered by a {@link Long}. */
   record StoredBy(Address user) implements Query {}
+
+  /** The time by which records expire, in Unix milliseconds, answered by a {@link Long}. */
+  record ConfirmedTime() implements Query {}
 
   /**
    * The authors who store the most, answered by {@link Storage}.

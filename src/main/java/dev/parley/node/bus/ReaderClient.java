@@ -126,6 +126,13 @@ public final class ReaderClient {
     return ask(new Query.StoredBy(user));
   }
 
+  /**
+   * Returns the time without unconfirmed jumps. Use it to decide anything that cannot be undone.
+   */
+  public Future<Long> confirmedTimeMs() {
+    return ask(new Query.ConfirmedTime());
+  }
+
   public Future<Storage> largestAuthors(Query.LargestAuthors query) {
     return ask(query);
   }

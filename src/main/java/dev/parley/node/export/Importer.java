@@ -102,12 +102,12 @@ public final class Importer {
     return problem == null ? line : new Line(line.number(), null, problem);
   }
 
-  /** Only the store knows what has expired. */
+  /** Only the store knows what has expired, and whether it accepts ops from the future. */
   private String problemOf(SignedRecord record) {
     if (!signatures.test(record)) {
       return "its author has not signed this";
     }
-    return switch (Admission.of(record, clock.millis(), 0)) {
+    return switch (Admission.of(record, clock.millis(), 0, /* isPrivate= */ true)) {
       case ACCEPTABLE, AGED -> null;
       case RESTAMPED -> "hlc is too far from the signed time";
       case NOT_YET_READ -> "position is later than the record itself";

@@ -52,7 +52,11 @@ final class EndedLinks {
         .roster()
         .compose(
             roster -> peers.currentState(STATE_TIMEOUT_MS).map(state -> isInSync(roster, state)))
-        .compose(inSync -> inSync ? revoke(root, null) : Future.succeededFuture());
+        .compose(
+            inSync ->
+                inSync
+                    ? reader.confirmedTimeMs().compose(nowMs -> revoke(root, null, nowMs))
+                    : Future.succeededFuture());
   }
 
   /** A node that is catching up or cut off may lack joins, which its revocation would make void. */
@@ -60,22 +64,24 @@ final class EndedLinks {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 
-  private Future<Void> revoke(OpWriter root, Address after) {
+  private Future<Void> revoke(OpWriter root, Address after, long nowMs) {
     return reader
         .invitations(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(
             page -> {
               List<Invitation> ended =
                   page.invitations().stream()
-                      .filter(link -> link.author().equals(root.address()) && hasEnded(link))
+                      .filter(link -> link.author().equals(root.address()) && hasEnded(link, nowMs))
                       .toList();
               Future<Void> done = AsyncLoop.forEach(ended, link -> revokeWithinBudget(root, link));
-              return page.next() == null ? done : done.compose(all -> revoke(root, page.next()));
+              return page.next() == null
+                  ? done
+                  : done.compose(all -> revoke(root, page.next(), nowMs));
             });
   }
 
-  private boolean hasEnded(Invitation link) {
-    return link.ended() != 0 && link.ended() + GRACE_MS <= node.clock().millis();
+  private static boolean hasEnded(Invitation link, long nowMs) {
+    return link.ended() != 0 && link.ended() + GRACE_MS <= nowMs;
   }
 
   /**

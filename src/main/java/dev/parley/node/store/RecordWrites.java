@@ -87,9 +87,7 @@ public final class RecordWrites implements AutoCloseable {
           : Outcome.refused(record.key(), Refusal.STALE_PREV);
     }
     if (source == Source.REPLICA) {
-      Admission admission =
-          Admission.of(record, clock.nowMs(), retention.cutoffMs(record.domain()));
-      if (admission != Admission.ACCEPTABLE) {
+      if (admissionOf(record) != Admission.ACCEPTABLE) {
         return Outcome.refused(record.key(), Refusal.INVALID);
       }
       clock.observe(record.hlc());
@@ -139,13 +137,25 @@ public final class RecordWrites implements AutoCloseable {
             || message.signed().originTs() < clock.nowMs() - HandBackWriter.MAX_AGE_MS)) {
       return Refusal.EXPIRED;
     }
-    return switch (Admission.of(record, clock.nowMs(), retention.cutoffMs(record.domain()))) {
+    return switch (admissionOf(record)) {
       case RESTAMPED, NOT_YET_READ -> Refusal.INVALID;
       case AGED -> Refusal.EXPIRED;
       case TOO_NEW -> Refusal.STALE;
       // A peer may be a little ahead. A client could keep the node's clock ahead in that way.
-      case ACCEPTABLE -> Hlc.physicalMs(record.hlc()) > clock.nextMs() ? Refusal.STALE : null;
+      // A timestamp beyond the drift bound does not advance the clock.
+      case ACCEPTABLE ->
+          Hlc.physicalMs(record.hlc()) > clock.nextMs() && !clock.isAhead(record.hlc())
+              ? Refusal.STALE
+              : null;
     };
+  }
+
+  private Admission admissionOf(SignedRecord record) {
+    return Admission.of(
+        record,
+        clock.nowMs(),
+        retention.cutoffMs(record.domain()),
+        database.options().network() != null);
   }
 
   /** Whether this node has the ops that a stored record needs to be shown or applied. */
@@ -189,7 +199,15 @@ public final class RecordWrites implements AutoCloseable {
   Purger startPurges(Purger.Undo undo) {
     Purger.Writer restore = record -> apply(record, Source.REPLICA);
     Purger purger =
-        new Purger(database, batch, inbox, members, purged, restore, undo, clock::nowMs);
+        new Purger(
+            database,
+            batch,
+            inbox,
+            members,
+            purged,
+            restore,
+            undo,
+            () -> retention.confirmedMs().orElseGet(clock::nowMs));
     roster.onChange(changed -> purger.rosterChanged());
     return purger;
   }

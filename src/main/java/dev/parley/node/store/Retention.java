@@ -25,6 +25,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -100,6 +101,11 @@ public final class Retention {
     return time == null || !domain.expires()
         ? 0
         : Admission.cutoffMs(time.nowMs(), window.apply(domain));
+  }
+
+  /** The time by which records expire; empty for a retention without limit. */
+  OptionalLong confirmedMs() {
+    return time == null ? OptionalLong.empty() : OptionalLong.of(time.nowMs());
   }
 
   /** Whether the {@code until} of a message has passed, so that it is deleted and refused. */

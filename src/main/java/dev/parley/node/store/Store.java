@@ -86,7 +86,16 @@ public final class Store implements AutoCloseable {
     health.setLimits(this::limits);
     this.purged = new PurgeFilter(database);
     this.reads =
-        new StoreReads(database, trees, recent, queued, health, roster, time::millis, purged);
+        new StoreReads(
+            database,
+            trees,
+            recent,
+            queued,
+            health,
+            roster,
+            time::millis,
+            expiryClock::nowMs,
+            purged);
     this.sync = new SyncReads(database, index, retention::cutoffMs, clock, purged);
   }
 

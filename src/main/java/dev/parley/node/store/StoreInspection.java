@@ -47,6 +47,7 @@ public record StoreInspection(
                   new StoreHealth(),
                   new RosterTracker(database, 0),
                   System::currentTimeMillis,
+                  System::currentTimeMillis,
                   new PurgeFilter(database))
               .stats();
       return new StoreInspection(stats, roots(trees), tableBytes(database));

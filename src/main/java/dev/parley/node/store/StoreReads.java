@@ -88,6 +88,7 @@ public final class StoreReads {
   private final ConditionReads conditions;
   private final RecoveryReads recovery;
   private final OpCursors opCursors;
+  private final LongSupplier confirmedMs;
 
   StoreReads(
       Database database,
@@ -97,7 +98,9 @@ public final class StoreReads {
       StoreHealth health,
       RosterTracker roster,
       LongSupplier nowMs,
+      LongSupplier confirmedMs,
       PurgeFilter purged) {
+    this.confirmedMs = confirmedMs;
     this.purged = purged;
     this.database = database;
     this.trees = trees;
@@ -172,6 +175,8 @@ public final class StoreReads {
       return new OptionalAnswer.File(files.file(asked));
     } else if (query instanceof Query.LiveFiles asked) {
       return files.page(asked);
+    } else if (query instanceof Query.ConfirmedTime) {
+      return confirmedMs.getAsLong();
     } else if (query instanceof Query.StoredBy asked) {
       return storage.storedBy(asked.user());
     } else if (query instanceof Query.LargestAuthors asked) {

@@ -11,6 +11,7 @@ import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.SyncIndex;
 import dev.parley.node.store.rows.TimelineScan;
+import dev.parley.protocol.Admission;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
@@ -98,6 +99,8 @@ final class SyncReads {
 
   private SyncAnswer.Items items(SyncQuery.Items asked) {
     List<byte[]> items = new ArrayList<>();
+    boolean withFuture =
+        Admission.acceptsFuture(asked.domain(), database.options().network() != null);
     long cutoff = asked.domain().expires() ? Hlc.of(asked.cutoffMs(), 0) : 0;
     try (RocksIterator rows = database.within(Column.seen(asked.domain()))) {
       for (int bucket : asked.buckets()) {
@@ -109,7 +112,7 @@ final class SyncReads {
           }
           IndexEntry seen = IndexEntry.of(rows.value());
           // Other nodes refuse a record from the future until its time has come.
-          if (seen.hlc() >= cutoff && !clock.isAhead(seen.hlc())) {
+          if (seen.hlc() >= cutoff && (withFuture || !clock.isAhead(seen.hlc()))) {
             if (items.size() == MAX_ITEMS) {
               return new SyncAnswer.Items(items, true);
             }

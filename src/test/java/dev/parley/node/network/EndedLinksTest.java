@@ -131,4 +131,11 @@ class EndedLinksTest {
 
     assertThat(linksAfter(Duration.ofHours(2))).contains(used);
   }
+
+  @Test
+  void an_unconfirmed_jump_of_the_clock_revokes_nothing() {
+    Address live = network.first().firstLink().key().address();
+
+    assertThat(linksAfter(Duration.ofDays(730))).contains(live);
+  }
 }

@@ -57,6 +57,7 @@ public final class RunningStore {
             health,
             store.roster,
             () -> store.nowMs,
+            store.expiryClock::nowMs,
             store.purged);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));

@@ -118,7 +118,15 @@ public final class TestStore implements AutoCloseable {
 
   StoreReads readsWith(RecentMessagesCache cache) {
     return new StoreReads(
-        database, trees, cache, new AtomicInteger(), health, roster, () -> nowMs, purged);
+        database,
+        trees,
+        cache,
+        new AtomicInteger(),
+        health,
+        roster,
+        () -> nowMs,
+        expiryClock::nowMs,
+        purged);
   }
 
   /** Sets the wall clock ahead, or back if negative. */

@@ -117,7 +117,13 @@ public final class PushVerticle extends VerticleBase {
     ticks = Alarm.of(vertx, this::tick);
     ticks.within(TICK_MS);
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
-    vertx.setPeriodic(SAVE_MS, timer -> save());
+    vertx.setPeriodic(
+        SAVE_MS,
+        timer ->
+            reader
+                .confirmedTimeMs()
+                .onSuccess(push.subscriptions()::removeOld)
+                .eventually(this::save));
     // A message that came between a new subscription and the next tick would get no push.
     push.subscriptions().onNewUser(user -> context.runOnContext(now -> feed.add(user)));
     return feed.start();
@@ -149,7 +155,6 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private Void write() {
-    push.subscriptions().removeOld(clock.millis());
     List<String> lines = push.subscriptions().changes();
     try {
       if (lines != null) {

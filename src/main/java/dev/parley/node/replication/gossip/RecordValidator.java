@@ -140,7 +140,7 @@ final class RecordValidator {
     if (!shouldForward(records)) {
       return Future.succeededFuture(Validation.IGNORE);
     }
-    if (!verifier.mayBePurged()) {
+    if (!verifier.isPrivate()) {
       return Future.succeededFuture(forward(records, received));
     }
     // Only the store knows what is purged.

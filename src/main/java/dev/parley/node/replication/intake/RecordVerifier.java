@@ -100,7 +100,8 @@ public final class RecordVerifier implements Replica {
 
   /** Checks the clock first, because that is cheap. */
   private Verified verify(SignedRecord record, boolean marksSeen) {
-    return switch (Admission.of(record, store.nowMs(), store.cutoffMs(record.domain()))) {
+    return switch (Admission.of(
+        record, store.nowMs(), store.cutoffMs(record.domain()), isPrivate())) {
       case RESTAMPED, NOT_YET_READ -> new Verified(record, Verdict.FORGED);
       case TOO_NEW, AGED -> new Verified(record, Verdict.UNTIMELY);
       case ACCEPTABLE ->
@@ -283,8 +284,8 @@ public final class RecordVerifier implements Replica {
     return store.nowMs();
   }
 
-  /** Whether the store may refuse a valid record because a purge takes it. */
-  public boolean mayBePurged() {
+  @Override
+  public boolean isPrivate() {
     return store.isPrivate();
   }
 

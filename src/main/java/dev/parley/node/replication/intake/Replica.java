@@ -34,6 +34,11 @@ public interface Replica {
   /** The node's clock. */
   long nowMs();
 
+  /** Whether the node belongs to a private network. */
+  default boolean isPrivate() {
+    return false;
+  }
+
   /**
    * How many records of a peer were stored, and how many were not.
    *

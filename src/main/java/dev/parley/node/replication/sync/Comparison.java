@@ -162,7 +162,7 @@ public final class Comparison {
             pair -> {
               long from = Math.max(pair.left().cutoffMs(), pair.right().cutoffMs());
               long to = Math.min(pair.left().edgeMs(), pair.right().edgeMs());
-              return new Span(Math.max(cutoff, from), to);
+              return new Span(Math.max(cutoff, from), to, /* isPrivate= */ false);
             });
   }
 

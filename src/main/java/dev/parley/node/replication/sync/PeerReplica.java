@@ -57,4 +57,9 @@ record PeerReplica(
   public long nowMs() {
     return replica.nowMs();
   }
+
+  @Override
+  public boolean isPrivate() {
+    return replica.isPrivate();
+  }
 }

@@ -87,7 +87,8 @@ final class RangeSync implements DomainSync {
     listener.peerClock(greeted.edgeMs() + Limits.LIVE_EDGE_MS);
     Bytes salt = ShortKeys.salt(nonce, greeted.nonce());
     context = new SyncContext(replica, channel, workers, domain, salt, stats);
-    Span span = new Span(Math.max(cutoffMs, greeted.cutoffMs()), greeted.edgeMs());
+    Span span =
+        new Span(Math.max(cutoffMs, greeted.cutoffMs()), greeted.edgeMs(), replica.isPrivate());
     Range range = span.in(domain).intersect(kept);
     List<RangeTask> all = List.of(RangeTask.compare(range, false));
     return compare(all, theirs)

@@ -1,5 +1,6 @@
 package dev.parley.node.replication.sync;
 
+import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.sync.Range;
 
@@ -8,11 +9,14 @@ import dev.parley.protocol.sync.Range;
  *
  * @param fromMs older messages may be deleted
  * @param toMs newer records may still be on their way
+ * @param isPrivate whether all ops are compared, whatever their timestamps
  */
-record Span(long fromMs, long toMs) {
+record Span(long fromMs, long toMs, boolean isPrivate) {
 
   /** The positions that are compared in a domain. The asker leaves out expired files itself. */
   Range in(Domain domain) {
-    return Range.ofMs(domain == Domain.MESSAGES ? fromMs : 0, toMs);
+    return Admission.acceptsFuture(domain, isPrivate)
+        ? Range.ALL
+        : Range.ofMs(domain == Domain.MESSAGES ? fromMs : 0, toMs);
   }
 }

@@ -178,7 +178,7 @@ final class SyncServer {
     askerNonce = hello.nonce();
     salt = ShortKeys.salt(hello.nonce(), nonce);
     // This node's edge applies to both nodes, because the request has none.
-    span = new Span(Math.max(hello.cutoffMs(), cutoffMs), edge);
+    span = new Span(Math.max(hello.cutoffMs(), cutoffMs), edge, replica.isPrivate());
     shared.sketches().remove(session);
     shared.sketches().expire(replica.nowMs());
     return new SyncAnswer.Hello(nonce, cutoffMs, edge);

@@ -225,7 +225,7 @@ public final class Purger {
   /** Deletes the undo files that are too old, or whose space is needed. */
   public void deleteOldUndo() throws IOException {
     if (undo != null) {
-      undo.files().deleteDue();
+      undo.files().deleteDue(nowMs.getAsLong());
     }
   }
 

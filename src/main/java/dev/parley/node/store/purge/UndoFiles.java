@@ -153,10 +153,10 @@ public final class UndoFiles {
   }
 
   /** Deletes the files that are too old, and more of them while the node needs their space. */
-  void deleteDue() throws IOException {
+  void deleteDue(long confirmedMs) throws IOException {
     for (Path file : list()) {
       long createdMs = Long.parseLong(name(file).replace(SUFFIX, ""));
-      if (nowMs.getAsLong() - createdMs >= KEPT.toMillis()) {
+      if (confirmedMs - createdMs >= KEPT.toMillis()) {
         delete(file);
       } else if (spareBytes.getAsLong() < 0) {
         LOG.warn("deleting {}, as there is too little free disk space", file);

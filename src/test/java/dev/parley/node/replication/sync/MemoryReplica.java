@@ -135,7 +135,7 @@ final class MemoryReplica implements Replica {
     } catch (Malformed e) {
       return new Stored(0, 0, 1, 0);
     }
-    return switch (Admission.of(record, nowMs, cutoffMs(domain))) {
+    return switch (Admission.of(record, nowMs, cutoffMs(domain), isPrivate())) {
       case ACCEPTABLE -> add(record) ? new Stored(1, 0, 0, 0) : new Stored(0, 1, 0, 0);
       case TOO_NEW, AGED -> new Stored(0, 0, 0, 1);
       case RESTAMPED, NOT_YET_READ -> new Stored(0, 0, 1, 0);
