@@ -100,7 +100,7 @@ record Audience(
         admins,
         removals,
         known,
-        ByteWriter.inDomain(STATE).u8(1).sized(ids).all(readers).hash(),
+        ByteWriter.inDomain(STATE).u8(1).all(readers).hash(),
         ByteWriter.inDomain(STATE).u8(2).sized(ids).hash(),
         group.hasHistory(ops),
         group.timer(ops));

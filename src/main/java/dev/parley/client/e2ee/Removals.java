@@ -22,7 +22,10 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the ops that may have shut somebody out of a group. Each new one ends the group's keys. */
+/**
+ * Finds the ops that may have shut somebody out of a group. Each new one ends the group's shared
+ * keys.
+ */
 final class Removals {
 
   private static final Comparator<MemberOp> OLDEST_FIRST =

@@ -73,7 +73,7 @@ export function groupAudience(
     admins: group.create.kind === 'channel' ? group.admins : undefined,
     removals,
     history: group.history,
-    states: { unshared: stateOf(1, removalBytes, concat(...readers.map(unhex))), shared: stateOf(2, removalBytes) },
+    states: { unshared: stateOf(1, concat(...readers.map(unhex))), shared: stateOf(2, removalBytes) },
     knows: op => named.has(op) || group.complete.has(op) || roster?.has(op) === true,
   };
 }
