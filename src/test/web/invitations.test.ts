@@ -146,7 +146,7 @@ test('10 000 joins, and a revocation that keeps them, are resolved within the li
   const state = resolve([...ops, revocation(last)])!;
   context.diagnostic(`${Math.round(performance.now() - began)} ms`);
 
-  assert.deepEqual([membersOf(state).size, state.heads, state.hasLinks], [10_001, ['end'], false]);
+  assert.deepEqual([membersOf(state).size, state.heads], [10_001, ['end']]);
   assert.equal(membersOf(resolve([...ops.slice(0, 10_002), revocation('link')])!).size, 1);
 });
 

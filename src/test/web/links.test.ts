@@ -6,7 +6,7 @@ import { Device } from 'engine/device';
 import { AccountActions } from 'engine/features/actions/account';
 import { GroupActions } from 'engine/features/actions/groups';
 import { AdminActions } from 'engine/features/network/admin';
-import { revokeEndedLinks } from 'engine/features/network/cleanup';
+import { Housekeeping } from 'engine/features/housekeeping/housekeeping';
 import { JoinLink } from 'engine/features/network/link';
 import { LinkActions } from 'engine/features/network/links';
 import type { Op } from 'engine/protocol/group';
@@ -186,7 +186,8 @@ test('an admin revokes a link an hour after it has ended, but names no more than
   ];
   for (const link of [first, second, second]) await joinQuietly(link);
   const cleanUpIn = async (minutes: number) => {
-    await revokeEndedLinks(user.session, [{ id, kind: 'group' }], Date.now() + minutes * 60_000);
+    await user.groups.refresh(id);
+    await new Housekeeping(user, id, Date.now() + minutes * 60_000).run();
     return (await links.list(id)).map(link => link.id);
   };
   await tables.network.change('current', old => ({ ...old, named: { since: Date.now(), count: 199 } }));

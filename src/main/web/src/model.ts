@@ -500,6 +500,8 @@ export interface Chat {
    * who are out.
    */
   readonly withoutAdmin: ReadonlySignal<{ readonly newAccounts: readonly Replacement[] } | undefined>;
+  /** What an admin should decide: old links that are not revoked yet, or a former admin whom nobody can shut out. */
+  readonly housekeeping: ReadonlySignal<{ readonly isOverdue?: boolean; readonly departedSenior?: Person }>;
   /** `end`: the device and the node have nothing earlier. */
   readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'>;
   /** Whether the window ends before the newest message. */
@@ -1080,6 +1082,10 @@ export interface Groups {
    * of the network, and `also`.
    */
   recreate(chat: ChatId, without: readonly Address[], also?: readonly Address[]): Promise<ChatId>;
+  /** Revokes what `Chat.housekeeping` calls overdue. */
+  revokeOverdue(chat: ChatId): Promise<void>;
+  /** Declines to replace a group whose most senior admin has left. */
+  trustSenior(chat: ChatId): Promise<void>;
 }
 
 export interface Undo {

@@ -289,6 +289,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       ...shown,
       replacements: signal([]),
       withoutAdmin: signal(undefined),
+      housekeeping: signal({}),
       showEarlier: async () =>
         void (
           earlier.value === 'more' &&
@@ -587,6 +588,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     setDescription: async (id, description) => put({ ...scenes.get(id)!, description }),
     leave: async id => change(id, { role: undefined }),
     recreate: async (id, without, also = []) => (called('recreate', without.length, ...also), id),
+    revokeOverdue: async () => called('revokeOverdue'),
+    trustSenior: async () => called('trustSenior'),
   };
 
   const node = operatorOf('operator', calls);

@@ -124,6 +124,8 @@ export async function openParley(
       setPicture: async (...args) => (await groups()).setPicture(...args),
       leave: async (...args) => (await groups()).leave(...args),
       recreate: async (...args) => (await groups()).recreate(...args),
+      revokeOverdue: async chat => (await groups()).revokeOverdue(chat),
+      trustSenior: async chat => (await groups()).trustSenior(chat),
     },
     ...networkParts(device, link),
     operate: async () => (await import('./features/operator')).operatorOf(activeUser(user()).session.api),

@@ -13,7 +13,8 @@ import { Eraser } from './features/eraser';
 import { Files } from './features/files/files';
 import { watchDueGroups } from './features/listed/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
-import { watchJoins, watchLinks, watchNetworkName, watchQuota } from './features/network/watchers';
+import { watchHousekeeping } from './features/housekeeping/watcher';
+import { watchJoins, watchNetworkName, watchQuota } from './features/network/watchers';
 import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
@@ -270,7 +271,7 @@ export class User {
       watchGroups(session, status, chats, contacts.groups),
       watchPeople(session, status, people, () => [...contacts.fellows.value, ...this.waiting.value]),
       watchDueGroups(this),
-      watchLinks(this),
+      watchHousekeeping(this),
       watchNetworkName(this),
       watchJoins(this),
       watchQuota(this),

@@ -45,6 +45,14 @@ export const losesAdmin = page =>
     window.parley.opened.value.withoutAdmin.value = { newAccounts: [{ before: ada, now }] };
   });
 
+const askAdmin = question => page =>
+  page.evaluate(
+    name =>
+      void (window.parley.opened.value.housekeeping.value =
+        name === 'senior' ? { departedSenior: window.people.ada } : { isOverdue: true }),
+    question,
+  );
+
 const asAdmin = inNetwork({ role: 'admin' });
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
 
@@ -73,6 +81,8 @@ export default [
       page.locator('.details').getByText('Open to everybody').waitFor(),
     ),
   ],
+  ['old invitations', '', steps(chat('Rowing club'), askAdmin('links'), press('Turn off'), see('check it first'))],
+  ['senior has left', '', steps(chat('Rowing club'), askAdmin('senior'), see('could still add people'))],
   ['no admin', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, see('no admin any more'))],
   ['carry on', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Carry on'), see('these new accounts'))],
   ['admin', '#operator', steps(ask('Noor Haddad', 'Tom'), admin(), namesake, see('with the same name'))],

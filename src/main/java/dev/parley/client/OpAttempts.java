@@ -74,7 +74,17 @@ public final class OpAttempts<T> {
    * @param budget is told how many more joins the op is about to confirm, and throws to prevent it
    */
   public static <T> Future<T> run(Target<T> target, Change change, IntConsumer budget) {
-    return new OpAttempts<>(target, change, budget).attempt();
+    return run(target, change, budget, List.of());
+  }
+
+  /**
+   * @param alsoAfter ops to name whether or not the node asks for them
+   */
+  static <T> Future<T> run(
+      Target<T> target, Change change, IntConsumer budget, List<Hash> alsoAfter) {
+    OpAttempts<T> attempts = new OpAttempts<>(target, change, budget);
+    attempts.unseen.addAll(alsoAfter);
+    return attempts.attempt();
   }
 
   private Future<T> attempt() {

@@ -67,6 +67,12 @@ public final class OpSender {
         .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend));
   }
 
+  /** Makes a change that also names some verified ops, which count against the budget of joins. */
+  public Future<Receipt> send(Hash chat, Change change, List<Hash> alsoAfter) {
+    spend(alsoAfter.size());
+    return OpAttempts.run(new OverHttp(chat, List.of()), change, this::spend, alsoAfter);
+  }
+
   private void spend(int joins) {
     if (budget != null) {
       budget.spend(joins, requests.nowMs());

@@ -56,8 +56,6 @@ export interface GroupState {
   readonly byUser: ReadonlyMap<Address, readonly Membership[]>;
   /** The admins whose rights are in effect, the most senior one first. */
   readonly admins: readonly Address[];
-  /** Whether there is a link that no admin has ended yet, other than the open link of a listed group. */
-  readonly hasLinks: boolean;
   /** The ids of the ops that count, the oldest first. */
   readonly counting: ReadonlySet<string>;
   /** The ids of the ops that end a grant. A member's leave does so, although it is not among the ops that count. */

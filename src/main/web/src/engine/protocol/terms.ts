@@ -58,6 +58,12 @@ export function addressIn({ terms }: { readonly terms?: string | undefined }, ty
   return value?.length === 20 ? `0x${hex(value)}` : undefined;
 }
 
+/** The value of a term that holds a limit of so many bytes; Infinity without it. */
+export function limitIn({ terms }: { readonly terms?: string | undefined }, type: number, bytes: number): number {
+  const value = readTerms(terms).get(type);
+  return value?.length === bytes ? Number(`0x${hex(value)}`) : Infinity;
+}
+
 /** Whether an op turns on that new members see earlier messages, if it counts; undefined if it does not say. */
 export function historyIn({ op, terms }: { readonly op: string; readonly terms?: string | undefined }) {
   const value = op === 'create' || op === 'set_title' ? readTerms(terms).get(Term.history) : undefined;

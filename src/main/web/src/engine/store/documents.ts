@@ -220,8 +220,14 @@ export interface Chat {
   readonly byLink?: boolean | undefined;
   /** Whether the group is open to all people of the network. */
   readonly listed?: boolean | undefined;
-  /** Whether the group has a link that no admin has ended yet. */
-  readonly hasLinks?: boolean | undefined;
+  /** How many admins have left or stepped down. */
+  readonly resignations?: number | undefined;
+  /** Whether dead links or departed admins could not be revoked without asking the user. */
+  readonly isHousekeepingOverdue?: boolean | undefined;
+  /** A former admin whose power no present admin can end. */
+  readonly departedSenior?: Address | undefined;
+  /** Whether the user has chosen to keep the group in spite of {@link departedSenior}. */
+  readonly isSeniorTrusted?: boolean | undefined;
   /** The hlc at which the user last joined a group. */
   readonly joined?: string | undefined;
   /** The node has never heard of the membership that the ops on this device prove. */

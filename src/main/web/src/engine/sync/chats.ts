@@ -131,7 +131,8 @@ function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Addres
     title: clean(state.title),
     picture: pictureUrl(pictureOfOp(state.titled)),
     listed: state.listed || undefined,
-    hasLinks: state.hasLinks || undefined,
+    resignations:
+      state.memberships.filter(one => one.role === 'admin' && one.endedBy?.author === one.user).length || undefined,
     timer: state.timer || undefined,
     history: state.history || undefined,
     readableFrom: state.history || joins.length === 0 ? undefined : Math.min(...joins),

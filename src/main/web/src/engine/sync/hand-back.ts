@@ -170,11 +170,11 @@ export class HandBack {
       'ops',
       asked.map(({ op_id }) => op_id),
     );
-    const isAdminOf = (ops: readonly Op[] = []): boolean => resolved(ops)?.admins.includes(this.session.self) === true;
+    const isAdminOf = (ops: readonly Op[]): boolean => resolved(ops)?.admins.includes(this.session.self) === true;
     const refused: ChatId[] = [];
     for (const [id, ops] of groups) {
       if (!ops.some(({ op_id }) => missing.has(op_id))) continue;
-      const units = opsToHandBack(ops, missing, isAdminOf(ops) || isAdminOf(roster && groups.get(roster.id)));
+      const units = opsToHandBack(ops, missing, isAdminOf(ops));
       const answers = await this.post(
         'ops',
         units.map(unit => unit.map(op => ({ ...op, chat_id: id }))),

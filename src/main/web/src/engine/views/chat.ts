@@ -109,6 +109,7 @@ export class ChatView implements Chat {
   readonly description: Chat['description'];
   readonly replacements: Chat['replacements'];
   readonly withoutAdmin: Chat['withoutAdmin'];
+  readonly housekeeping: Chat['housekeeping'];
   readonly found: Chat['found'];
   readonly earlier: Chat['earlier'];
   readonly later: Chat['later'];
@@ -217,6 +218,7 @@ export class ChatView implements Chat {
     this.description = parts.group?.description ?? signal('');
     this.replacements = parts.group?.replacements ?? signal([]);
     this.withoutAdmin = parts.group?.withoutAdmin ?? signal(undefined);
+    this.housekeeping = parts.group?.housekeeping ?? signal({});
     this.earlier = this.window.earlier;
     this.later = this.window.later;
   }

@@ -83,6 +83,13 @@ export class GroupView {
     return hasAdmin || (state.listed && this.hasNode(state)) ? undefined : { newAccounts: this.newAccountsIn(state) };
   });
 
+  readonly housekeeping: Chat['housekeeping'] = computed(() => {
+    const chat = this.session.store.tables.chat.get(this.chat);
+    if (chat?.role !== 'admin') return {};
+    const senior = chat.isSeniorTrusted ? undefined : chat.departedSenior;
+    return { isOverdue: chat.isHousekeepingOverdue, departedSenior: senior ? this.people.at(senior).value : undefined };
+  });
+
   private readonly pictureLines = computed(() => pictureChanges(this.titles.value));
 
   constructor(

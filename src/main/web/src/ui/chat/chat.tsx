@@ -15,6 +15,7 @@ import { useConnectionTrouble } from '../shared/use-connection';
 import { columns } from '../shared/viewport';
 import { Composer } from './composer';
 import { Header } from './header';
+import { HousekeepingStrip } from './housekeeping';
 import { RepairStrips } from './repair-strips';
 import { Log, showNewest } from './log';
 import { isRequest, RequestBar } from './request-bar';
@@ -44,6 +45,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         <Pins chat={chat} />
         {columns.value === 1 && <OfflineStrip />}
         <RepairStrips chat={chat} />
+        <HousekeepingStrip chat={chat} />
         {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <CarryOnStrip chat={chat} />}
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">

@@ -15,6 +15,8 @@ import dev.parley.client.chat.ChatPageImpl;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
+import dev.parley.client.network.Housekeeping;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
@@ -78,6 +80,7 @@ final class ReadCommand extends Command implements Runnable {
       if (!answer.isLocal()) {
         NewKeysCommand.notices(link, recipient).forEach(err()::println);
         explainOwnKeys(link, page);
+        offerNewGroup(link, recipient);
       }
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
@@ -101,6 +104,21 @@ final class ReadCommand extends Command implements Runnable {
             .anyMatch(one -> ChatMessages.protection(one) instanceof Protection.Unreadable)
         && link.await(link.encrypted().keys().status()) instanceof KeyStatus.Elsewhere status) {
       err().println(Notices.of(status));
+    }
+  }
+
+  private void offerNewGroup(BlockingClient link, Recipient recipient) {
+    GroupState state =
+        recipient instanceof Recipient.Group group
+            ? link.encrypted().knownGroupState(group.chat())
+            : null;
+    if (state != null
+        && Housekeeping.isDutyOf(link.client().address(), state)
+        && Housekeeping.hasDepartedSenior(state)) {
+      err()
+          .println(
+              "A former admin could still add people with a server's help. To prevent that: parley chat group renew "
+                  + recipient);
     }
   }
 }

@@ -148,6 +148,9 @@ public final class BlockingClient implements AutoCloseable {
 
   @Override
   public void close() {
+    if (chat != null) {
+      await(chat.runHousekeepingIfDue());
+    }
     if (err != null) {
       for (Recipient waiting : await(encrypted().settleKeys())) {
         err.println(

@@ -82,7 +82,7 @@ public final class ChatClientImpl implements ChatClient {
   private final ChatReader reader;
   private final ChatWriter writer;
   private final DevicesClient devices;
-  private final LinkCleaner cleaner;
+  private final HousekeepingSchedule housekeeping;
   private final KnownNodes nodes;
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
@@ -104,7 +104,7 @@ public final class ChatClientImpl implements ChatClient {
         new DevicesClient(client, storage.shared(), () -> procedures.call(reader::blocking));
     this.files = FileClient.of(client, storage.document("uploads"));
     this.writer = new ChatWriter(reader, files, devices);
-    this.cleaner = new LinkCleaner(client.plain());
+    this.housekeeping = new HousekeepingSchedule(reader);
     this.nodes = KnownNodes.keep(client.plain(), storage.document("nodes"));
     client.onKeys(chat -> List.copyOf(streams).forEach(ChatStream::wake));
     procedures.start(reader::eraseExpired);
@@ -323,12 +323,16 @@ public final class ChatClientImpl implements ChatClient {
 
   /** Events are the clock of a running client, so they also start its regular work. */
   void doRegularWork(LiveEvent event) {
-    cleaner.note(event);
     if (!(event instanceof LiveEvent.Interrupted)) {
-      cleaner.runIfDue();
+      housekeeping.runIfDue();
       eraseDue();
       devices.tick();
     }
+  }
+
+  /** Ends dead links and the power of departed admins, for a program that follows no events. */
+  public Future<Void> runHousekeepingIfDue() {
+    return housekeeping.runIfDue();
   }
 
   /** Erases in the background what is due. One run at a time is enough. */

@@ -60,9 +60,4 @@ public record Link(
   public Link {
     joined = List.copyOf(joined);
   }
-
-  /** Whether it is known not to have been live since a time. */
-  boolean endedBefore(long ms) {
-    return state != State.LIVE && (ended > 0 && ended <= ms || expires <= ms);
-  }
 }

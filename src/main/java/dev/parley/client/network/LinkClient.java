@@ -188,13 +188,11 @@ public final class LinkClient {
   }
 
   /**
-   * Revokes the links of a chat that have not been live for an hour. Until an admin does that, a
-   * dishonest node can still let people in by them. It does nothing while the node is catching up,
-   * and skips links with too many joins. A running {@code ChatClient} calls it every hour.
+   * Runs the {@link Housekeeping} of a chat, for a client that stores no ops.
    *
-   * @param chat a group, or {@link Network#id}, of which the user is an admin
+   * @param chat a group, or {@link Network#id}
    */
   public Future<Void> revokeEnded(Hash chat) {
-    return procedures.run(() -> revoker.revokeEnded(chat));
+    return procedures.run(() -> new Housekeeping(client, chat, key -> false).run());
   }
 }

@@ -4,26 +4,18 @@ import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
-import dev.parley.client.ManyJoinsException;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Revokes links, in their group and in the roster. */
 final class LinkRevoker {
-
-  /** Time for the last joins to arrive from other nodes, since a revocation voids late ones. */
-  private static final long GRACE_MS = Duration.ofHours(1).toMillis();
-
-  /** How many ended links of one chat are revoked in one go. */
-  private static final int ENDED_AT_ONCE = 50;
 
   private static final Set<String> NOT_IN_GROUP = Set.of("not_member", "not_found");
 
@@ -88,23 +80,5 @@ final class LinkRevoker {
 
   private static Change removal(Link link) {
     return Change.remove(link.address(), Role.INVITATION);
-  }
-
-  /**
-   * Revokes the links that have not been live for an hour, in a chat of which the user is admin.
-   */
-  void revokeEnded(Hash chat) {
-    long before = client.nowMs() - GRACE_MS;
-    List<Link> ended = lists.links(chat, link -> link.endedBefore(before));
-    if (ended.isEmpty() || await(client.isCatchingUp())) {
-      return;
-    }
-    for (Link link : ended.subList(0, Math.min(ended.size(), ENDED_AT_ONCE))) {
-      try {
-        asAdmin(link, false);
-      } catch (ManyJoinsException e) {
-        // The user must decide about this link.
-      }
-    }
   }
 }

@@ -36,10 +36,6 @@ public final class OwnGroups {
     return lists.groups().stream().filter(group -> !listed.contains(group.chat())).toList();
   }
 
-  public Future<Boolean> isAdmin(Hash group) {
-    return client.procedures().call(() -> !lists.members(group, this::isUserAsAdmin).isEmpty());
-  }
-
   /** Those of the people who are in a group; nobody if the user is no admin there. */
   public Future<List<Address>> removable(Hash group, Set<Address> people) {
     return client.procedures().call(() -> findRemovable(group, people));

@@ -84,11 +84,7 @@ final class HandBack {
               .toList();
       if (!lacking.isEmpty()) {
         List<List<JsonObject>> units =
-            OpsToHandBack.of(
-                    client.knownGroupState(group),
-                    lacking,
-                    isAdminOf(group) || isAdminOf(client.knownNetwork()))
-                .stream()
+            OpsToHandBack.of(client.knownGroupState(group), lacking, isAdminOf(group)).stream()
                 .map(unit -> unit.stream().map(RecordJson::listedOp).toList())
                 .toList();
         tookAll &= FINAL.containsAll(sync.api.handBack("ops", units).values());
@@ -98,7 +94,7 @@ final class HandBack {
   }
 
   private boolean isAdminOf(Hash group) {
-    GroupState state = group == null ? null : client.knownGroupState(group);
+    GroupState state = client.knownGroupState(group);
     return state != null && state.membership(self).isAdmin();
   }
 

@@ -38,7 +38,7 @@ public sealed interface RosterQuery extends Query {
    */
   record Leaves(int keys, Address after) implements RosterQuery {}
 
-  /** Those leaves of admins with a successor that no op of a senior admin is after. */
+  /** The leaves and step-downs of admins that no op of a senior admin is after. */
   record LeavesWithoutEnd() implements RosterQuery {}
 
   /** The joins of those whom the root key has invited as admins, and not appointed yet. */

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs an op with the root key after an admin has left with a successor. Until a senior admin does
- * that, the old key could still sign ops that count, with the help of a node. For use on one
+ * Signs an op with the root key after an admin has left or stepped down. Until a senior admin does
+ * that, the former admin could still sign ops that count, with the help of a node. For use on one
  * context only.
  */
 final class RetiredAdmins {
@@ -44,7 +44,7 @@ final class RetiredAdmins {
     reader
         .rosterOps(new RosterQuery.LeavesWithoutEnd())
         .compose(leaves -> confirmed.containsAll(leaves) ? Future.succeededFuture() : end(leaves))
-        .onFailure(e -> LOG.warn("cannot end the power of an admin's old key: {}", e.getMessage()))
+        .onFailure(e -> LOG.warn("cannot end the power of a former admin: {}", e.getMessage()))
         .onComplete(
             done -> {
               isRunning = false;

@@ -22,11 +22,10 @@ import type { Message } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { KeyGiver } from '../../sync/e2ee/key-giver';
 import { GroupWriter } from '../../sync/group-writer';
-import type { Groups } from '../../sync/groups';
 import { problemOf } from '../../sync/node/problems';
 import type { Change } from '../../sync/op-sender';
 import type { People } from '../../sync/people';
-import type { Session } from '../../sync/session';
+import { Housekeeping, type HousekeepingParts } from '../housekeeping/housekeeping';
 import { planUndo } from '../undo';
 
 const historyTerm = (isOn: boolean): Uint8Array => uint(Number(isOn), 1);
@@ -35,9 +34,7 @@ function requireRoom(members: Iterable<Address>): void {
   if (new Set(members).size > MAX_MEMBERS) throw new Refusal({ code: 'group_full', limit: MAX_MEMBERS });
 }
 
-export interface GroupParts {
-  readonly session: Session;
-  readonly groups: Groups;
+export interface GroupParts extends HousekeepingParts {
   readonly people: People;
   readonly keyGiver: KeyGiver;
 }
@@ -221,5 +218,13 @@ export class GroupActions implements Model {
     const moved = newOutgoing(session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });
     await session.store.tables.outgoing.change(moved.id, () => moved);
     return next;
+  }
+
+  revokeOverdue(chat: ChatId): Promise<void> {
+    return new Housekeeping(this.present, chat).confirm();
+  }
+
+  async trustSenior(chat: ChatId): Promise<void> {
+    await this.present.session.store.tables.chat.change(chat, old => old && { ...old, isSeniorTrusted: true });
   }
 }

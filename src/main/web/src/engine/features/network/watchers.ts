@@ -1,34 +1,11 @@
 /** What the leader tab does about links and the network without the user. Each function returns how to stop it. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
-import { MINUTE } from '../../base/time';
 import { needsUpload } from '../../store/messages/outgoing';
 import type { Status } from '../../store/status';
 import type { AdminParts } from './admin';
-import type { Place } from './invitations';
-
-const CHECK_LINKS_MS = 15 * MINUTE;
 
 interface Parts extends AdminParts {
   readonly status: ReadonlySignal<Status>;
-}
-
-/** Revokes ended links wherever the user is an admin, on each connection and then regularly. */
-export function watchLinks({ session, status, network }: Parts): () => void {
-  const { chat } = session.store.tables;
-  const check = async (): Promise<void> => {
-    const { roster } = network;
-    const places: Place[] = roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' }] : [];
-    for (const { id, kind, role, hasLinks } of chat.ids.peek().map(id => chat.at(id).peek()!)) {
-      if (kind !== 'dm' && role === 'admin' && hasLinks) places.push({ id, kind });
-    }
-    if (places.length > 0) await (await import('./cleanup')).revokeEndedLinks(session, places);
-  };
-  const isLive = computed(() => status.value.state === 'live');
-  return effect(() => {
-    if (!isLive.value) return undefined;
-    queueMicrotask(() => session.background(check()));
-    return session.env.every(CHECK_LINKS_MS, () => session.background(check()));
-  });
 }
 
 /** Sets the name that the first admin has typed, once the node has made the user an admin. */

@@ -8,7 +8,7 @@ import type { Graph } from './graph';
 export const isAdd = (op: Op, role: OpRole): boolean => op.op === 'add' && op.role === role;
 
 /** Whether an op removes an admin or a member, or makes its target a plain member. */
-const lowers = (op: Op): boolean => (op.op === 'remove' && !isLimited(op.role)) || isAdd(op, 'member');
+export const lowers = (op: Op): boolean => (op.op === 'remove' && !isLimited(op.role)) || isAdd(op, 'member');
 
 /** For each op the oldest add of its author by which it counts: -1 for the create, undefined if there is none. */
 export type Powers = readonly (number | undefined)[];

@@ -9,7 +9,7 @@ export const isSigned = (op: Op | WireOp): op is WireOp => 'sig' in op;
 /**
  * The missing ops that a node would take, each after its past. A node takes a join from a member only together with an
  * admin's op that names it, so such ops form one unit.
- * @param isAdmin whether the user is an admin of this group or of the network, who may hand back any join
+ * @param isAdmin whether the user is an admin of this group, who may hand back any join
  */
 export function opsToHandBack(
   ops: readonly (Op | WireOp)[],

@@ -8,7 +8,7 @@ import { append } from '../../base/lists';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
 import { isSignedBy } from '../signing';
-import { addressIn, hasFlag, readTerms, Term } from '../terms';
+import { addressIn, hasFlag, limitIn, readTerms, Term } from '../terms';
 
 export interface Succession {
   /** Absent if no claim is believed. */
@@ -147,12 +147,9 @@ export class KeyChanges {
     const all = [...this.withApproval.values()];
     const revoked = new Set(all.flatMap(({ grant: { user, endedBy } }) => (endedBy?.target === user ? user : [])));
     return all.reverse().flatMap(({ grant: { add, user, signer, until }, op }) => {
-      const terms = readTerms(op.terms);
-      const numberOf = (type: number, bytes: number): number =>
-        terms.get(type)?.length === bytes ? Number(`0x${hex(terms.get(type)!)}`) : Infinity;
-      const expires = numberOf(Term.expires, 8);
+      const expires = limitIn(op, Term.expires, 8);
       const isLive = until === undefined && roleOf(this.state, signer) === 'admin' && !this.isOut(signer);
-      const hasRoom = (this.joins.get(add)?.length ?? 0) < numberOf(Term.uses, 4);
+      const hasRoom = (this.joins.get(add)?.length ?? 0) < limitIn(op, Term.uses, 4);
       return hasRoom && expires > now && (isLive || !revoked.has(user)) ? { address: user, expires, isLive } : [];
     });
   }

@@ -64,7 +64,6 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
     memberships,
     byUser,
     admins: [...new Set(admins.map(({ user }) => user))],
-    hasLinks: !listed && [...limited.adds.values()].some(({ ends }) => ends.length === 0),
     counting: new Set(counting.map(i => ops[i]!.op_id)),
     ends: new Set(grants.flatMap(({ endedBy }) => endedBy?.op_id ?? [])),
     complete: new Set(graph.indexOf.keys()),

@@ -47,10 +47,9 @@ public final class HandBackPermissions {
     this.caller = caller;
   }
 
-  /** Whether the caller is an admin of a group or of the roster, and so may vouch for its ops. */
+  /** Whether the caller is an admin of the group itself, and so may vouch for its ops. */
   public boolean isCallerAdmin(Hash chat) {
-    return rows.role(chat, caller) == Role.ADMIN && isInNetwork(caller)
-        || roster.standing(caller) == Standing.ADMIN;
+    return rows.role(chat, caller) == Role.ADMIN && isInNetwork(caller);
   }
 
   /** Whether a key may use the node. */

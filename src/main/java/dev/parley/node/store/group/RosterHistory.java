@@ -88,7 +88,7 @@ public final class RosterHistory {
   private List<Hash> leavesWithoutEnd(GroupRow roster) {
     return groups
         .leftAfter(id, new Seniority(0, roster.created()))
-        .flatMap(key -> retired.leavesOf(key).stream())
+        .flatMap(key -> groups.leavesOf(id, key))
         .filter(leave -> place(leave) != null)
         .toList();
   }

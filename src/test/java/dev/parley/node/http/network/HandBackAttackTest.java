@@ -296,7 +296,7 @@ class HandBackAttackTest {
   }
 
   @Test
-  void a_join_is_taken_from_an_admin_or_in_the_past_of_an_admins_op() {
+  void a_join_is_taken_from_an_admin_of_its_group_or_in_the_past_of_an_admins_op() {
     Link expired = link(Terms.NONE.with(Term.EXPIRES, ts));
     List<MemberOp> joins =
         Stream.generate(() -> join(expired, network.stranger())).limit(4).toList();
@@ -305,8 +305,8 @@ class HandBackAttackTest {
     assertThat(handBack(mallory, joins.get(0), joins.get(1), removal))
         .containsExactly("not_admin", "accepted", "accepted");
     assertThat(handBack(ada, joins.get(2))).containsExactly("accepted");
-    assertThat(handBack(network.admin, joins.get(3))).containsExactly("accepted");
-    assertThat(members(ada, group)).hasSize(4);
+    assertThat(handBack(network.admin, joins.get(3))).containsExactly("not_admin");
+    assertThat(members(ada, group)).hasSize(3);
   }
 
   @Test

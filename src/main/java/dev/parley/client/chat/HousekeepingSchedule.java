@@ -1,0 +1,126 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ManyJoinsException;
+import dev.parley.client.RefusedException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.Housekeeping;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.InboxFilter;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link Housekeeping} of the user's chats once an hour. The time of the last round is
+ * stored, so that short-lived programs take part. Thread-safe.
+ */
+final class HousekeepingSchedule {
+
+  private static final long PERIOD_MS = Hlc.HOUR_MS;
+  private static final int MAX_LISTED = 500;
+
+  private final ChatReader reader;
+  private final EncryptedClient client;
+  private final long createdMs;
+
+  /** Caches the stored time, so that events cause no disk access. */
+  private volatile long lastRoundMs;
+
+  HousekeepingSchedule(ChatReader reader) {
+    this.reader = reader;
+    client = reader.client;
+    createdMs = reader.nowMs();
+  }
+
+  /** The future never fails: the next round tries again. */
+  Future<Void> runIfDue() {
+    long nowMs = reader.nowMs();
+    if (!isDue(lastRoundMs, nowMs)) {
+      return Future.succeededFuture();
+    }
+    lastRoundMs = nowMs;
+    return client.plain().procedures().start(() -> runRound(nowMs)).otherwiseEmpty();
+  }
+
+  /** A clock that was set back makes a round due too. */
+  private static boolean isDue(long lastMs, long nowMs) {
+    return Math.abs(nowMs - lastMs) >= PERIOD_MS;
+  }
+
+  private void runRound(long nowMs) {
+    DeviceStore stored = reader.storage.document("housekeeping");
+    long lastMs =
+        ByteBuffer.wrap(stored.update(old -> old.isEmpty() ? encode(createdMs) : old).view())
+            .getLong();
+    if (!isDue(lastMs, nowMs)) {
+      lastRoundMs = lastMs;
+      return;
+    }
+    stored.update(old -> encode(nowMs));
+    for (Hash chat : chats()) {
+      GroupState known = client.knownGroupState(chat);
+      if (known == null || Housekeeping.isDutyOf(client.plain().address(), known)) {
+        run(chat);
+      }
+    }
+  }
+
+  /** The roster and the accepted groups. The node can add to this list, but hide no known group. */
+  private Set<Hash> chats() {
+    Set<Hash> chats = new LinkedHashSet<>();
+    await(client.keyChanges().otherwiseEmpty());
+    Optional.ofNullable(client.knownNetwork()).ifPresent(chats::add);
+    reader.storage.chats().all().stream()
+        .filter(chat -> chat.kind != ChatKind.DM && chat.isAccepted && !chat.isRemoved)
+        .forEach(chat -> chats.add(chat.recipient.chat(client.plain().address())));
+    await(
+            client
+                .plain()
+                .conversations(InboxFilter.ACCEPTED, MAX_LISTED, null)
+                .map(ConversationPage::conversations)
+                .otherwise(List.of()))
+        .stream()
+        .filter(chat -> chat.kind() != ChatKind.DM)
+        .forEach(chat -> chats.add(chat.chat()));
+    return chats;
+  }
+
+  private static Bytes encode(long timeMs) {
+    return new ByteWriter().u64(timeMs).toBytes();
+  }
+
+  private void run(Hash chat) {
+    try {
+      Housekeeping housekeeping =
+          new Housekeeping(client.plain(), chat, client.knownKeyChanges()::isOut);
+      if (housekeeping.isDue()) {
+        reader.sync.handBack();
+        housekeeping.run();
+      }
+    } catch (ApiException | UntrustedAnswerException | RefusedException | ManyJoinsException e) {
+      if (ApiException.hasCode(e, "not_member")) {
+        return;
+      }
+      LoggerFactory.getLogger(HousekeepingSchedule.class)
+          .warn(
+              "Ended links and former admins of {} were not revoked: {}. If this lasts, revoke the links by hand.",
+              chat,
+              e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+
+import dev.parley.client.Change;
+import dev.parley.client.ManyJoinsException;
+import dev.parley.client.OpSender;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.RefusedException;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupGraph;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Ends the authority of dead links and of departed admins in one group or roster. The group rules
+ * ignore expiry and uses, and a former admin can sign ops that predate the leave. So a hostile node
+ * can admit people by either, until an admin signs a later op.
+ *
+ * <p>What is due follows from verified ops alone, since that node would not report it.
+ */
+public final class Housekeeping {
+
+  /** Time for the last joins to arrive from other nodes, since a revocation voids late ones. */
+  private static final long GRACE_MS = Hlc.HOUR_MS;
+
+  private static final int MAX_TASKS = 50;
+
+  /**
+   * @param after the ops that the change must name beside the heads
+   */
+  private record Task(Change change, List<Hash> after) {}
+
+  private final ParleyClientImpl client;
+  private final Hash chat;
+  private final Predicate<Address> isOut;
+  private final GroupGraph graph;
+  private final GroupState state;
+  private final long nowMs;
+
+  /** The authorized joins of each link, the earliest first. */
+  private final Map<Hash, List<MemberOp>> joins;
+
+  private final Set<Hash> named;
+
+  /**
+   * Fetches the chat's new ops, so it must run in a procedure.
+   *
+   * @param isOut whether a key is out of the network
+   */
+  public Housekeeping(ParleyClientImpl client, Hash chat, Predicate<Address> isOut) {
+    List<MemberOp> ops = await(client.groups().ops(chat));
+    this.client = client;
+    this.chat = chat;
+    this.isOut = isOut;
+    graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
+    state = GroupState.of(graph);
+    nowMs = client.nowMs();
+    joins =
+        ops.stream()
+            .filter(op -> state.limitedOps().contains(op.key()))
+            .sorted(Comparator.comparingLong(MemberOp::hlc))
+            .collect(Collectors.groupingBy(join -> join.prev().get(0)));
+    named =
+        ops.stream()
+            .filter(op -> state.counting().contains(op.key()))
+            .flatMap(op -> op.prev().stream())
+            .collect(Collectors.toSet());
+  }
+
+  /** Whether a user looks after a chat. A listed group is left to its node. */
+  public static boolean isDutyOf(Address user, GroupState state) {
+    return state.membership(user).isAdmin() && !state.group().isListed();
+  }
+
+  /** Whether a former admin keeps power that no present admin can end. Only a new group helps. */
+  public static boolean hasDepartedSenior(GroupState state) {
+    return state.users().values().stream()
+        .flatMap(membership -> membership.grants().stream())
+        .filter(Grant::power)
+        .min(Comparator.comparing(Grant::place))
+        .filter(senior -> !senior.isOpen())
+        .isPresent();
+  }
+
+  public boolean isDue() {
+    return !tasks().isEmpty();
+  }
+
+  /** Signs what is due. Throws if something must be left to the user. */
+  public void run() {
+    List<Task> tasks = tasks();
+    if (!tasks.isEmpty() && await(client.isCatchingUp())) {
+      throw new RefusedException(NODE_SYNCING, "the node is still fetching records");
+    }
+    ManyJoinsException flood = null;
+    for (Task task : tasks) {
+      try {
+        send(task);
+      } catch (ManyJoinsException e) {
+        flood = e;
+      }
+    }
+    if (flood != null) {
+      throw flood;
+    }
+  }
+
+  private void send(Task task) {
+    OpSender sender = client.groups().sender();
+    // A node accepts the removal of somebody who has left only as an undo.
+    boolean isUndo = task.change().type() == OpType.REMOVE && task.change().role() == Role.MEMBER;
+    await(
+        isUndo
+            ? sender.sendVoiding(chat, task.change())
+            : sender.send(chat, task.change(), task.after()));
+  }
+
+  private List<Task> tasks() {
+    return isDutyOf(client.address(), state)
+        ? Stream.concat(linkTasks(), adminTasks()).limit(MAX_TASKS).toList()
+        : List.of();
+  }
+
+  private Stream<LimitedAdd> unrevokedLinks() {
+    return state.limited().values().stream()
+        .filter(add -> add.role() == Role.INVITATION && !add.ended());
+  }
+
+  /** A revocation ends all adds of a key, so none of them may be live. */
+  private Stream<Task> linkTasks() {
+    return unrevokedLinks()
+        .collect(Collectors.groupingBy(LimitedAdd::key, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .filter(adds -> adds.stream().allMatch(add -> endedMs(add) <= nowMs - GRACE_MS))
+        .map(
+            adds ->
+                new Task(
+                    Change.remove(adds.get(0).key(), Role.INVITATION),
+                    adds.stream()
+                        .flatMap(add -> joinsOf(add).stream())
+                        .map(MemberOp::key)
+                        .filter(id -> !named.contains(id))
+                        .toList()));
+  }
+
+  private List<MemberOp> joinsOf(LimitedAdd link) {
+    return joins.getOrDefault(link.id(), List.of());
+  }
+
+  /** When a link has ended, or will expire. */
+  private long endedMs(LimitedAdd link) {
+    LongStream.Builder ends = LongStream.builder();
+    if (!link.isOpen()) {
+      ends.add(link.until());
+    }
+    if (link.used() >= link.uses()) {
+      ends.add(link.uses() == 0 ? link.from() : joinsOf(link).get((int) link.uses() - 1).hlc());
+    }
+    Membership author = state.membership(link.author());
+    // A poster admits nobody without approval, and another admin takes it over.
+    boolean isPoster =
+        state.group().kind() == ChatKind.NETWORK
+            && graph.op(graph.indexOf(link.id())).terms().has(Term.APPROVAL);
+    if (!isPoster && (!author.isAdmin() || isOut.test(link.author()))) {
+      ends.add(
+          author.grants().stream()
+              .filter(grant -> !grant.isOpen())
+              .mapToLong(Grant::until)
+              .max()
+              .orElse(link.from()));
+    }
+    // A timestamp in the future must not postpone the revocation.
+    return ends.build()
+        .map(Hlc::physicalMs)
+        .map(ms -> ms > nowMs + GRACE_MS ? 0 : ms)
+        .reduce(link.expires(), Math::min);
+  }
+
+  private Stream<Task> adminTasks() {
+    Seniority own = state.membership(client.address()).seniorGrant().place();
+    return state.users().keySet().stream()
+        .flatMap(
+            user ->
+                state.membership(user).grants().stream()
+                    .filter(
+                        grant -> grant.power() && !grant.isOpen() && own.isOlderThan(grant.place()))
+                    .flatMap(grant -> endPower(user, state.revokers().get(grant.place().op()))))
+        .distinct();
+  }
+
+  private Stream<Task> endPower(Address admin, Hash leave) {
+    if (graph.indexOf(leave) >= 0) {
+      return Stream.of(new Task(Change.configure(Terms.NONE), List.of(leave)));
+    }
+    // No op can follow a leave with missing ancestors. A removal or demotion also ends the admin's
+    // links, so it waits until their revocation has kept the joins.
+    Role role = state.membership(admin).role();
+    if (role == Role.ADMIN
+        || unrevokedLinks()
+            .anyMatch(
+                link ->
+                    link.author().equals(admin)
+                        && joinsOf(link).stream().anyMatch(join -> !named.contains(join.key())))) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new Task(
+            role == null ? Change.remove(admin, Role.MEMBER) : Change.add(admin, Role.MEMBER),
+            List.of()));
+  }
+}

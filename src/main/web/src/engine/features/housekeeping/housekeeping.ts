@@ -1,0 +1,100 @@
+/** Signs what a {@link HousekeepingPlan} finds due, and notes in the chat what is left for the user to decide. */
+import { type ChatId, Refusal, type Time } from '../../../model';
+import { reportIfUnexpected } from '../../base/errors';
+import { DAY } from '../../base/time';
+import { TooComplex } from '../../protocol/rules/graph';
+import { resolved } from '../../protocol/rules/resolve';
+import type { Groups } from '../../sync/groups';
+import { sendOps } from '../../sync/op-sender';
+import type { Roster } from '../../sync/roster';
+import type { Session } from '../../sync/session';
+import { askingFirst, explained } from '../network/invitations';
+import { HousekeepingPlan, type Task } from './plan';
+
+const MAX_TASKS = 50;
+
+export interface HousekeepingParts {
+  readonly session: Session;
+  readonly groups: Groups;
+  readonly roster: Roster;
+}
+
+export class Housekeeping {
+  constructor(
+    private readonly parts: HousekeepingParts,
+    private readonly id: ChatId,
+    private readonly now: Time = parts.session.env.now(),
+  ) {}
+
+  /** Sends no request unless something is due. A node that is catching up may lack joins, so nothing is signed then. */
+  async run(): Promise<void> {
+    const { api, env } = this.parts.session;
+    if ((await this.plan())?.tasks.length) {
+      const { network } = await api.node(true);
+      if (!network.catching_up && !api.isClockWrong) await this.sign(false).catch(e => reportIfUnexpected(env, e));
+    }
+    await this.noteWhatIsLeft();
+  }
+
+  /** Does the same at the user's request, whatever the node claims. */
+  confirm(): Promise<void> {
+    return explained(this.parts.session.env, async () => {
+      await this.sign(true);
+      await this.noteWhatIsLeft();
+    });
+  }
+
+  /** Undefined unless the user is an admin of a group that can be resolved. */
+  private async plan() {
+    const { session, roster } = this.parts;
+    const { ops = [] } = (await session.store.tables.group.read(this.id)) ?? {};
+    const state = resolved(ops);
+    if (!state?.admins.includes(session.self)) return undefined;
+    const { changes } = await roster.stored();
+    try {
+      const plan = new HousekeepingPlan(ops, state, this.now, key => changes?.isOut(key) === true);
+      return { state, tasks: plan.tasksOf(session.self), departedSenior: plan.departedSenior };
+    } catch (e) {
+      if (e instanceof TooComplex) return undefined;
+      throw e;
+    }
+  }
+
+  private async sign(isConfirmed: boolean): Promise<void> {
+    const { session, groups, roster } = this.parts;
+    await (this.id === roster.id ? roster.refresh() : groups.refresh(this.id));
+    const tried = new Set<string>();
+    const keyOf = ({ change, after }: Task): string => change.target + after[0];
+    while (tried.size < MAX_TASKS) {
+      // One op can finish several tasks.
+      const plan = await this.plan();
+      const task = plan?.tasks.find(one => !tried.has(keyOf(one)));
+      if (!plan || !task) return;
+      tried.add(keyOf(task));
+      const change = { ...task.change, kind: plan.state.create.kind };
+      // A node accepts the removal of somebody who has left only as an undo.
+      const options = {
+        ...askingFirst(session, isConfirmed),
+        undo: change.op === 'remove' && change.role === 'member',
+      };
+      try {
+        await options.beforeNaming!(task.after.length);
+        const sent = await sendOps(session.api, this.id, [change], [...plan.state.heads, ...task.after], options);
+        await groups.arrived(this.id, sent);
+      } catch (e) {
+        // A link with too many joins holds up no other task.
+        if (!(e instanceof Refusal && e.problem.code === 'many_joins')) throw e;
+      }
+    }
+  }
+
+  private async noteWhatIsLeft(): Promise<void> {
+    const { api, store } = this.parts.session;
+    const { tasks = [], departedSenior } = (await this.plan()) ?? {};
+    const isHousekeepingOverdue =
+      tasks.some(({ dueSince }) => api.isClockWrong || dueSince + DAY <= this.now) || undefined;
+    const chat = store.tables.chat.at(this.id).peek();
+    if (chat && (chat.isHousekeepingOverdue !== isHousekeepingOverdue || chat.departedSenior !== departedSenior))
+      await store.tables.chat.change(this.id, old => old && { ...old, isHousekeepingOverdue, departedSenior });
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * Finds the dead links and departed admins of a group or roster. The group rules ignore expiry and uses, and a former
+ * admin can sign ops that predate the leave. So a hostile node can admit people by either, until an admin signs a later
+ * op. This reads verified ops alone, since that node would not report them.
+ */
+import type { Address, Time } from '../../../model';
+import { append } from '../../base/lists';
+import { HOUR } from '../../base/time';
+import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
+import { timeOf } from '../../protocol/records';
+import { countAdminOps, lowers, type Powers } from '../../protocol/rules/admins';
+import { Graph } from '../../protocol/rules/graph';
+import { countLimitedOps } from '../../protocol/rules/limited';
+import { hasFlag, limitIn, Term } from '../../protocol/terms';
+import type { Change } from '../../sync/op-sender';
+
+/** Time for the last joins to arrive from other nodes, since a revocation voids late ones. */
+const GRACE_MS = HOUR;
+
+export interface Task {
+  readonly change: Omit<Change, 'kind'>;
+  /** The ops that the change must name beside the heads. */
+  readonly after: readonly string[];
+  readonly dueSince: Time;
+}
+
+export class HousekeepingPlan {
+  private readonly graph: Graph;
+  private readonly powers: Powers;
+  /** The adds of invitations that no admin has ended. */
+  private readonly links: Grant[];
+  /** The authorized joins of each link, the earliest first. */
+  private readonly joins = new Map<string, Grant[]>();
+  private readonly named: ReadonlySet<string>;
+  /** The adds of present and former admins by which ops can still be authorized, the most senior first. */
+  private readonly powerful: Grant[];
+
+  /** @param isOut whether a key is out of the network */
+  constructor(
+    ops: readonly Op[],
+    private readonly state: GroupState,
+    private readonly now: Time,
+    private readonly isOut: (key: Address) => boolean,
+  ) {
+    this.graph = new Graph(ops);
+    this.powers = countAdminOps(this.graph);
+    const { adds } = countLimitedOps(this.graph, this.powers);
+    this.links = state.grants.filter(one => one.role === 'invitation' && !adds.get(this.indexOf(one))!.ends.length);
+    for (const join of state.grants.filter(({ byLink }) => byLink).sort((a, b) => Number(a.from - b.from)))
+      append(this.joins, this.opOf(join).prev![0]!, join);
+    this.named = new Set(ops.flatMap(({ op_id, prev = [] }) => (state.counting.has(op_id) ? prev : [])));
+    this.powerful = state.grants.filter(one => one.role === 'admin' && !this.hasEnd(one));
+  }
+
+  /** A former admin whose power no present admin can end. Only a new group helps. */
+  get departedSenior(): Address | undefined {
+    const senior = this.powerful[0];
+    return senior?.endedBy && senior.user;
+  }
+
+  tasksOf(admin: Address): Task[] {
+    const rank = this.powerful.findIndex(({ user, endedBy }) => user === admin && !endedBy);
+    return [...this.linkTasks(), ...this.powerful.slice(rank).flatMap(junior => this.endPower(admin, junior))];
+  }
+
+  private indexOf({ add }: Grant): number {
+    return this.graph.indexOf.get(add)!;
+  }
+
+  private opOf(grant: Grant): Op {
+    return this.graph.ops[this.indexOf(grant)]!;
+  }
+
+  /** Whether a senior admin has revoked an add as admin, or has signed an op after the admin's resignation. */
+  private hasEnd(grant: Grant): boolean {
+    const { endedBy, user } = grant;
+    if (endedBy?.author !== user) return endedBy !== undefined;
+    const { graph, powers } = this;
+    const add = this.indexOf(grant);
+    const leave = graph.indexOf.get(endedBy.op_id);
+    const ends = (op: Op, i: number): boolean =>
+      (leave !== undefined && graph.isAfter(i, leave)) || (op.target === user && lowers(op) && graph.isAfter(i, add));
+    return graph.ops.findLast((op, i) => (powers[i] ?? add) < add && ends(op, i)) !== undefined;
+  }
+
+  /** A timestamp in the future must not postpone a task. */
+  private pastTime(hlc: bigint): Time {
+    const time = timeOf(String(hlc));
+    return time > this.now + GRACE_MS ? 0 : time;
+  }
+
+  private unnamedJoins(links: readonly Grant[]): string[] {
+    return links.flatMap(link => this.joins.get(link.add) ?? []).flatMap(({ add }) => (this.named.has(add) ? [] : add));
+  }
+
+  /** A revocation ends all adds of a key, so none of them may be live. */
+  private linkTasks(): Task[] {
+    const byKey = new Map<Address, Grant[]>();
+    this.links.forEach(link => append(byKey, link.user, link));
+    return [...byKey]
+      .map(([target, adds]): Task => ({
+        change: { op: 'remove', target, role: 'invitation' },
+        after: this.unnamedJoins(adds),
+        dueSince: Math.max(...adds.map(add => this.endOf(add))) + GRACE_MS,
+      }))
+      .filter(({ dueSince }) => dueSince <= this.now);
+  }
+
+  /** When a link has ended, or will expire. */
+  private endOf(link: Grant): Time {
+    const op = this.opOf(link);
+    const usedUp = [link, ...(this.joins.get(link.add) ?? [])][limitIn(op, Term.uses, 4)]?.from;
+    const ends = [link.until, usedUp];
+    // A poster admits nobody without approval, and another admin takes it over.
+    const isPoster = this.state.create.kind === 'network' && hasFlag(op, Term.approval);
+    if (!isPoster && (roleOf(this.state, op.author) !== 'admin' || this.isOut(op.author)))
+      ends.push(membershipsOf(this.state, op.author).findLast(({ endedBy }) => endedBy)?.until ?? link.from);
+    return Math.min(
+      limitIn(op, Term.expires, 8),
+      ...ends.flatMap(hlc => (hlc === undefined ? [] : this.pastTime(hlc))),
+    );
+  }
+
+  private endPower(self: Address, { user, endedBy: leave, until }: Grant): Task[] {
+    if (!leave) return [];
+    const dueSince = this.pastTime(until!);
+    if (this.state.complete.has(leave.op_id))
+      return [{ change: { op: 'configure', target: self, role: 'member' }, after: [leave.op_id], dueSince }];
+    // No op can follow a leave with missing ancestors. A removal or demotion also ends the admin's links.
+    const role = roleOf(this.state, user);
+    const after = this.unnamedJoins(this.links.filter(({ signer }) => signer === user));
+    return role === 'admin'
+      ? []
+      : [{ change: { op: role ? 'add' : 'remove', target: user, role: 'member' }, after, dueSince }];
+  }
+}

@@ -1,0 +1,41 @@
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
+import { Queue } from '../../base/queue';
+import { MINUTE } from '../../base/time';
+import type { Status } from '../../store/status';
+import type { HousekeepingParts } from './housekeeping';
+
+const PERIOD_MS = 15 * MINUTE;
+
+/**
+ * Runs the housekeeping wherever the user is an admin, on each connection and then regularly. A connection is live only
+ * after the ops that the node lacks were uploaded again. Returns how to stop.
+ */
+export function watchHousekeeping(parts: HousekeepingParts & { readonly status: ReadonlySignal<Status> }): () => void {
+  const { session, status } = parts;
+  const { chat, network } = session.store.tables;
+  const queue = new Queue();
+  const runAll = async (): Promise<void> => {
+    // A listed group is left to its node.
+    const groups = chat.ids
+      .peek()
+      .map(id => chat.at(id).peek()!)
+      .filter(({ listed }) => !listed);
+    for (const one of [network.at('current').peek()?.roster, ...groups]) {
+      if (one?.role === 'admin') await new (await import('./housekeeping')).Housekeeping(parts, one.id).run();
+    }
+  };
+  const start = (): void => session.background(queue.run(runAll));
+  // The ops that were signed while the device was away may come after the connection is live.
+  const trigger = computed(() => {
+    const { state, catchingUp } = status.value;
+    return (
+      state === 'live' &&
+      `${catchingUp} ${chat.ids.value.reduce((sum, id) => sum + (chat.get(id)!.resignations ?? 0), 0)}`
+    );
+  });
+  return effect(() => {
+    if (!trigger.value) return undefined;
+    queueMicrotask(start);
+    return session.env.every(PERIOD_MS, start);
+  });
+}

@@ -1,0 +1,70 @@
+/** Asks an admin about ways into a group that the page cannot close by itself. */
+import type { JSX } from 'preact';
+import type { Chat } from '../../model';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { present } from '../components/modal';
+import { Strip } from '../components/strip';
+import { useParley } from '../shared/context';
+import { nameOf } from '../shared/person';
+import { startOver } from '../shared/route';
+import { t } from '../shared/texts';
+
+export function HousekeepingStrip({ chat }: { chat: Chat }): JSX.Element | null {
+  const { groups } = useParley();
+  const { isOverdue, departedSenior } = chat.housekeeping.value;
+  const revoke = (): void =>
+    present(close => (
+      <Confirm
+        title={t('housekeeping.overdue.title')}
+        text={t('housekeeping.overdue.text')}
+        action={t('link.off.go')}
+        onConfirm={() => groups.revokeOverdue(chat.id)}
+        onClose={close}
+      />
+    ));
+  const recreate = async (): Promise<void> => {
+    const next = await groups.recreate(chat.id, []);
+    await groups.trustSenior(chat.id);
+    startOver({ at: 'chat', chat: next });
+  };
+  const replace = (): void =>
+    present(close => (
+      <Confirm
+        title={t('lost.recreate.title', { title: chat.conversation.value.title })}
+        text={t('lost.recreate.text')}
+        action={t('lost.recreate')}
+        onConfirm={recreate}
+        onClose={close}
+      />
+    ));
+  if (isOverdue) {
+    return (
+      <Strip
+        actions={
+          <Button look="link" onClick={revoke}>
+            {t('link.off.go')}
+          </Button>
+        }
+      >
+        {t('housekeeping.overdue')}
+      </Strip>
+    );
+  }
+  if (!departedSenior) return null;
+  const actions = (
+    <>
+      <Button look="link" onClick={replace}>
+        {t('lost.recreate')}
+      </Button>
+      <Button look="link" onClick={() => void groups.trustSenior(chat.id)}>
+        {t('housekeeping.keep')}
+      </Button>
+    </>
+  );
+  return (
+    <Strip icon="group" actions={actions}>
+      {t('housekeeping.senior', { name: nameOf(departedSenior) })}
+    </Strip>
+  );
+}
