@@ -2,72 +2,19 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { test } from 'node:test';
 import { effect } from '@preact/signals';
 import { isSent, nameIn } from './histories/app';
 import { MINUTE, SECOND } from './histories/clock';
 import * as deeds from './histories/deeds';
-import { type Device, type Kind, KINDS } from './histories/device';
-import { BrokenPromise, endRound, inWorld, judge, judgeAfterRestart } from './histories/judge';
-import type { Room } from './histories/record';
+import type { Device } from './histories/device';
+import { BrokenPromise, endRound, judge, judgeAfterRestart } from './histories/judge';
+import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
 import type { Tab } from './histories/tab';
-import type { Verdict } from './histories/verdict';
 import { viewOf } from './histories/view';
 import { badGateway, type Filter, killBeforeAnswer, loseAnswer, MESSAGE } from './histories/wire';
-import type { World } from './histories/world';
-import type { Node } from './nodes.mjs';
 import { until } from './wait.mjs';
 
-interface Cast {
-  readonly world: World;
-  /** Of all devices. */
-  readonly kind: Kind;
-  readonly a: Node;
-  /** Only with two nodes. Ben uses it, the others use `a`. */
-  readonly b: Node;
-  readonly ada: Device;
-  readonly ben: Device;
-  readonly cem: Device;
-  /** Ada's group of all three, without history. */
-  readonly club: Room;
-}
-
-function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>, kind: Kind = 'page'): void {
-  test(kind === 'page' ? name : `Java: ${name}`, () =>
-    inWorld('story', nodes, async world => {
-      const [ada, ben, cem] = (await deeds.found(world, { Ada: kind, Ben: kind, Cem: kind })) as [
-        Device,
-        Device,
-        Device,
-      ];
-      const club = (await deeds.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
-      await deeds.makeLink(ada, club);
-      await endRound(world);
-      const [a, b] = world.servers.nodes as [Node, Node];
-      await tell({ world, kind, a, b, ada, ben, cem, club });
-    }),
-  );
-}
-
-/** Tells a story once with the page, and once with the Java client. */
-function storyOfBoth(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>): void {
-  for (const kind of KINDS) story(name, nodes, tell, kind);
-}
-
 const tabOf = (device: Device) => device.app as Tab;
-
-/** Writes a text, and lets it get as far as it can. */
-async function say(...args: Parameters<typeof deeds.write>) {
-  const text = (await deeds.write(...args))!;
-  await args[0].world.settle();
-  return text;
-}
-
-/** The texts of a chat on a device, and its lines for those that it cannot open. */
-const shown = ({ views }: Verdict, device: Device, room: Room): string[] =>
-  views
-    .find(view => view.device === device && view.room === room)!
-    .messages.flatMap(({ content }) => (content.type === 'text' ? content.text : content.type === 'closed' ? '?' : []));
 
 storyOfBoth('a restore undoes no removal, and the admin can go on changing the group', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;

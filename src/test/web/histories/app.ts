@@ -1,4 +1,5 @@
 /** A program that runs on a device: a tab with the page, or the Java client. Deeds, faults and views use only this. */
+import type { Op } from 'engine/protocol/group';
 import type { Address, ChatId, Conversation, Message, MessageId, Poll, Problem } from 'model';
 import type { Device } from './device';
 
@@ -105,9 +106,17 @@ export abstract class App {
   abstract scrollThrough(chat: ChatId): Promise<WholeChat>;
   abstract markRead(chat: ChatId): Promise<unknown>;
 
+  /** Returns the ops on the device's disk, of at least these groups and of the roster. It makes no request. */
+  abstract storedOps(groups: readonly ChatId[]): Promise<Record<ChatId | 'roster', readonly Op[]>>;
+
   /** Awaits work of the program. The result is undefined if it is killed first. */
+  untilKilled<T>(work: Promise<T>): Promise<T | undefined> {
+    return Promise.race([work, this.death]);
+  }
+
+  /** Like `untilKilled`, for work that may wait for timers. */
   finish<T>(work: Promise<T>): Promise<T | undefined> {
-    return this.device.world.clock.finish(Promise.race([work, this.death]));
+    return this.device.world.clock.finish(this.untilKilled(work));
   }
 
   kill(): void {

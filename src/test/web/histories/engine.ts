@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { openParley } from 'engine/index';
+import type { Database } from 'engine/store/database';
 import { secp256k1 } from '../fast-signatures';
 
 declare const SOURCES: string;
@@ -16,10 +17,9 @@ export type Globals = Record<(typeof NAMES)[number], unknown>;
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
 
-const entry = join(SOURCES, 'engine/index.ts');
-const require = createRequire(entry);
+const require = createRequire(join(SOURCES, 'engine/index.ts'));
 const { outputFiles } = require('esbuild').buildSync({
-  entryPoints: [entry],
+  stdin: { contents: `export * from './engine/index'; export * from './engine/store/database';`, resolveDir: SOURCES },
   bundle: true,
   write: false,
   platform: 'node',
@@ -38,8 +38,13 @@ const run = compileFunction(ENGINE, ['module', 'require', 'globalThis', ...NAMES
 
 const libraries = (name: string) => (name === '@noble/curves/secp256k1.js' ? { secp256k1 } : require(name));
 
-export function engineWith(globals: Globals): typeof openParley {
-  const module = { exports: {} as { openParley: typeof openParley } };
+interface Engine {
+  readonly openParley: typeof openParley;
+  readonly Database: typeof Database;
+}
+
+export function engineWith(globals: Partial<Globals>): Engine {
+  const module = { exports: {} as Engine };
   run(module, libraries, globals, ...NAMES.map(name => globals[name]));
-  return module.exports.openParley;
+  return module.exports;
 }

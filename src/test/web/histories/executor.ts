@@ -27,7 +27,7 @@ export async function execute<A extends Action>(world: World, step: Step<A>): Pr
     world.trace(`skipped ${JSON.stringify(step)}`);
     wasExecuted = false;
   }
-  if (step.wait === 'quiet') await world.clock.quiet();
+  if (step.wait === 'quiet') await world.quiet();
   if (step.wait === 'settle') await world.settle();
   return wasExecuted;
 }
@@ -232,7 +232,7 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     await device.recover();
   },
   async 'time passes'(world, { seconds }) {
-    await world.clock.quiet();
+    await world.quiet();
     world.tell(`${seconds} s pass`);
     await world.clock.skip(seconds * SECOND);
   },

@@ -1,4 +1,5 @@
 /** The Java library as a bot uses it. `SteeredDevice.java` is the other side. */
+import type { Op } from 'engine/protocol/group';
 import { type Address, type ChatId, type Problem, Refusal } from 'model';
 import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
 import type { Device } from './device';
@@ -142,4 +143,6 @@ export class JavaClient extends App {
   }
 
   markRead = (chat: ChatId) => this.finish(this.ask('markRead', { chat }));
+
+  storedOps = (groups: readonly ChatId[]) => this.ask<Record<string, Op[]>>('storedOps', { groups });
 }

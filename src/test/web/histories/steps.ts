@@ -72,7 +72,7 @@ export const ARGUMENTS = {
 };
 
 /**
- * The fields that every step may have. After the step, `wait` runs `Clock.quiet` or `World.settle`. Without `wait`, the
+ * The fields that every step may have. After the step, `wait` runs `World.quiet` or `World.settle`. Without `wait`, the
  * next step begins while the devices are still working.
  */
 export const OPTIONS = { wait: oneOf(undefined, 'quiet', 'settle') };

@@ -1,5 +1,6 @@
 /** A tab with the page's engine. */
 import type { Environment } from 'engine/base/environment';
+import type { Database } from 'engine/store/database';
 import type { Address, ChatId, Conversation, MessageId, Parley } from 'model';
 import { random } from '../environment';
 import { until } from '../wait.mjs';
@@ -10,6 +11,8 @@ const MAX_PAGES = 200;
 
 export class Tab extends App {
   parley!: Parley;
+  /** The oracle's own connection, which leaves the engine's caches alone. */
+  private database: Database | undefined;
   private readonly onOnline: (() => void)[] = [];
   private readonly channels = new Set<{ name: string; onmessage?: (event: object) => void }>();
 
@@ -30,14 +33,14 @@ export class Tab extends App {
   }
 
   async start(): Promise<void> {
-    const open = engineWith({
+    const { openParley } = engineWith({
       fetch: (url: string, init: RequestInit = {}) => this.whileAlive(() => this.device.fetch(this, url, init)),
       indexedDB: { open: (name: string, version?: number) => this.openDatabase(name, version) },
       BroadcastChannel: this.broadcastChannel(),
       navigator: { locks: { request: (name: string, ...more: unknown[]) => this.lock(name, more.at(-1) as never) } },
       addEventListener: (type: string, listener: () => void) => type === 'online' && this.onOnline.push(listener),
     });
-    this.parley = (await this.finish(open(this.environment(), new URL(this.device.home.url), 'parley')))!;
+    this.parley = (await this.finish(openParley(this.environment(), new URL(this.device.home.url), 'parley')))!;
   }
 
   wentOnline = () => this.onOnline.forEach(listener => listener());
@@ -169,6 +172,18 @@ export class Tab extends App {
       chat.markSeen(chat.unseen.value);
     }
     this.parley.chats.markRead(id);
+  }
+
+  async storedOps() {
+    this.database ??= await engineWith({ indexedDB: this.device.disk }).Database.open(
+      this.environment(),
+      'parley',
+      () => undefined,
+    );
+    const groups = await this.database.all('group');
+    return Object.fromEntries(
+      groups.map(({ id, value: { ops } }) => [ops[0]?.kind === 'network' ? 'roster' : id, ops]),
+    );
   }
 
   private environment(): Environment {

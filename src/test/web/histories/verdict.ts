@@ -4,18 +4,18 @@ import { isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './deeds';
 import type { Device } from './device';
+import type { KeyVerdict } from './key-oracle';
 import { type Excuse, possibleValues, Promised } from './promise';
 import type { Change, Deed, Person, Room, Text } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
 export interface Finding extends About {
-  readonly kind: 'lost' | 'doubled' | 'unreadable' | 'different' | 'leaked' | 'stuck' | 'list' | 'error';
+  readonly kind: 'lost' | 'doubled' | 'unreadable' | 'different' | 'leaked' | 'key' | 'stuck' | 'list' | 'error';
   readonly what: string;
 }
 
-export interface Verdict {
-  readonly findings: Finding[];
+export interface Verdict extends KeyVerdict {
   /** The names of the texts that some member's device lacks, or shows without a change, by an exception. */
   readonly exceptions: Map<Excuse, Set<string>>;
   /** How many times a device showed a text. */
@@ -25,7 +25,13 @@ export interface Verdict {
 }
 
 export async function verdictOn(world: World): Promise<Verdict> {
-  const verdict: Verdict = { findings: [], exceptions: new Map(), deliveries: 0, members: new Map(), views: [] };
+  const verdict: Verdict = {
+    ...(await world.keys.verdict()),
+    exceptions: new Map(),
+    deliveries: 0,
+    members: new Map(),
+    views: [],
+  };
   await Promise.all(
     world.devices.map(async device => {
       for (const room of world.record.rooms) verdict.views.push(await viewOf(device, room));

@@ -34,6 +34,7 @@ export async function send({ app, url, init, line }: Request): Promise<Response>
   const node = world.servers.at(url);
   const trace = (result: string) => world.trace(`${name} at ${node.name}: ${line}${new URL(url).search} ${result}`);
   const end = world.clock.begin();
+  const mayBeStored = world.keys.observe({ app, url, init, line });
   try {
     const answer = await exchange(url, init);
     const head = { status: answer.statusCode!, headers: answer.headers as Record<string, string> };
@@ -44,11 +45,13 @@ export async function send({ app, url, init, line }: Request): Promise<Response>
     trace(
       `${head.status} ${isWrite || head.status >= 400 || line.includes('/records') ? body.subarray(0, 400).toString() : ''}`,
     );
+    if (head.status < 300) mayBeStored();
     if (isWrite && head.status < 300) world.servers.lastWrite = world.clock.now();
     if (MESSAGE.test(line) && head.status < 300) world.record.stamped(person, JSON.parse(body.toString()).hlc, node);
     return new Response(body.length > 0 ? (body as BodyInit) : null, head);
   } catch (cause) {
     trace(String(cause));
+    mayBeStored();
     throw new TypeError('fetch failed', { cause });
   } finally {
     end();

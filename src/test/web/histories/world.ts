@@ -2,6 +2,7 @@
 import { Clock, SECOND } from './clock';
 import type { Device } from './device';
 import { Jvm } from './jvm';
+import { KeyOracle } from './key-oracle';
 import { Chronicle, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Filter } from './wire';
@@ -19,6 +20,7 @@ const MAX_STEPS = 20;
 
 export class World {
   readonly record = new Chronicle();
+  readonly keys = new KeyOracle(this);
   readonly servers: Servers;
   readonly jvm = new Jvm();
   readonly clock = new Clock(this.jvm, aheadMs => Promise.all(this.servers.nodes.map(node => node.setClock(aheadMs))));
@@ -85,7 +87,13 @@ export class World {
   async rest(): Promise<void> {
     await this.clock.quiet();
     await this.servers.converge();
+    await this.quiet();
+  }
+
+  /** Waits until the devices are idle, and lets the key oracle sample their ops. */
+  async quiet(): Promise<void> {
     await this.clock.quiet();
+    await this.keys.sample();
   }
 
   /** Lets time pass until the devices that can be are connected, and none has written for `calmMs`. */

@@ -8,6 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.RecordJson;
 import dev.parley.client.RefusedException;
 import dev.parley.client.SteeredHttp;
 import dev.parley.client.UnconfirmedException;
@@ -37,6 +38,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -223,6 +225,9 @@ final class SteeredDevice implements Outbox.Listener {
       case "open" -> {
         return find(chat).map(found -> describe(found, messages(found))).orElse(null);
       }
+      case "storedOps" -> {
+        return storedOps(command.getJsonArray("groups"));
+      }
       case "scrollThrough" -> {
         return scrollThrough(chat);
       }
@@ -284,6 +289,18 @@ final class SteeredDevice implements Outbox.Listener {
 
   private void relist() {
     await(watcher.list().otherwiseEmpty());
+  }
+
+  private JsonObject storedOps(JsonArray groups) {
+    JsonObject ops = new JsonObject();
+    groups.forEach(group -> ops.put(group.toString(), opsOf(Hash.parse(group.toString()))));
+    Hash roster = client.encrypted().knownNetwork();
+    return roster == null ? ops : ops.put("roster", opsOf(roster));
+  }
+
+  private JsonArray opsOf(Hash chat) {
+    return new JsonArray(
+        storage.storage().groups().ops(chat).stream().map(RecordJson::listedOp).toList());
   }
 
   private Optional<Recipient> find(Hash chat) {

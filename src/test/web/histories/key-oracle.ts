@@ -1,0 +1,147 @@
+/**
+ * Checks what each account could decrypt with every record that any node ever held. Each grant and each encrypted
+ * message is judged by the ops that its writer's device had. This oracle has no exemptions.
+ */
+import { entropyOf, secretOf } from 'engine/features/keys/words';
+import { GRANT } from 'engine/protocol/content';
+import type { ChatKey } from 'engine/protocol/e2ee/chat-key';
+import { isSealed, open, parse } from 'engine/protocol/e2ee/sealed';
+import type { Op } from 'engine/protocol/group';
+import { dialogId } from 'engine/protocol/records';
+import { controlOf, type WireMessage } from 'engine/protocol/wire';
+import type { ChatId } from 'model';
+import { keysIn } from '../dialogs';
+import { Access, type KeyException } from './access';
+import type { Device } from './device';
+import type { Person, Room } from './record';
+import type { Finding } from './verdict';
+import type { Request } from './wire';
+import type { World } from './world';
+
+/** The ops that a device has ever stored, by group. */
+type Sample = Map<ChatId | 'roster', readonly Op[]>;
+
+interface Posted {
+  readonly device: Device;
+  readonly wire: WireMessage;
+  /** The index of the device's last sample before the request, and of its first one after the request. */
+  readonly before: number;
+  readonly after: number;
+  /** The keys that each addressee of a grant finds in it. Filled on demand, because opening a box is slow. */
+  readonly keys: Map<Person, Map<string, ChatKey>>;
+}
+
+export interface KeyVerdict {
+  readonly findings: Finding[];
+  /** The number of grants to a removed account under each exception. */
+  readonly keyExceptions: Map<KeyException, number>;
+}
+
+export class KeyOracle {
+  private readonly samples = new Map<Device, Sample[]>();
+  /** By ciphertext, so that a retry is judged as its first attempt. */
+  private readonly posted = new Map<string, Posted>();
+
+  constructor(private readonly world: World) {}
+
+  private samplesOf(device: Device): Sample[] {
+    if (!this.samples.has(device)) this.samples.set(device, [new Map()]);
+    return this.samples.get(device)!;
+  }
+
+  /** Reads the ops of all running devices. The devices must be idle, or a request could predate its sample. */
+  async sample(): Promise<void> {
+    const groups = this.world.groups.map(({ id }) => id);
+    for (const device of this.world.devices) {
+      const stored = device.isRunning && (await device.app.untilKilled(device.app.storedOps(groups)));
+      if (!stored) continue;
+      const sample = new Map(this.samplesOf(device).at(-1));
+      for (const [id, ops] of Object.entries(stored)) {
+        const known = sample.get(id) ?? [];
+        const added = ops.filter(op => !known.some(({ op_id }) => op_id === op.op_id));
+        if (added.length > 0) sample.set(id, [...known, ...added]);
+      }
+      this.samplesOf(device).push(sample);
+    }
+  }
+
+  /** Observes a request. The caller must call the returned function unless the node refuses the request. */
+  observe({ app: { device }, line, init }: Request): () => void {
+    const [, kind, target] = /^POST \/(groups|dialogs)\/(\w+)\/(messages|control)/.exec(line) ?? [];
+    if (!target) return () => undefined;
+    const author = new Headers(init.headers).get('X-User')!;
+    const chat_id = kind === 'groups' ? target : dialogId(author, target);
+    const wire: WireMessage = { text: '', ...JSON.parse(Buffer.from(init.body as string).toString()), chat_id, author };
+    const before = this.samplesOf(device).length - 1;
+    return () => {
+      if (wire.control && !this.posted.has(wire.control))
+        this.posted.set(wire.control, { device, wire, before, after: this.samplesOf(device).length, keys: new Map() });
+    };
+  }
+
+  async verdict(): Promise<KeyVerdict> {
+    const posted = [...this.posted.values()];
+    await this.sample();
+    const verdict: KeyVerdict = { findings: [], keyExceptions: new Map() };
+    for (const room of this.world.record.rooms) {
+      const records = posted.filter(({ wire }) => wire.chat_id === room.id);
+      const messages = records.filter(({ wire }) => isSealed(wire.text, controlOf(wire)));
+      for (const person of this.world.record.people) {
+        const grants = records.filter(({ wire }) => wire.msg_type === GRANT && wire.to?.includes(person.address));
+        for (const grant of grants) this.checkGrant(grant, room, person, verdict);
+        for (const message of messages) await this.checkMessage(message, grants, room, person, verdict);
+      }
+    }
+    return verdict;
+  }
+
+  private accessAt({ device, before, after }: Posted, id: ChatId | 'roster'): Access {
+    const samples = this.samplesOf(device);
+    return new Access(samples[before]!.get(id) ?? [], (samples[after] ?? samples.at(-1)!).get(id) ?? []);
+  }
+
+  /** Returns the removals of a person from the chat and from the network that the writer's device had. */
+  private removalsAt(record: Posted, room: Room, person: Person) {
+    return [room.id, 'roster'].flatMap(id => {
+      const access = this.accessAt(record, id);
+      return access.removalsOf(person.address).map(op => ({ id, op, readmission: access.readmissionAfter(op) }));
+    });
+  }
+
+  private checkGrant(grant: Posted, room: Room, person: Person, { findings, keyExceptions }: KeyVerdict): void {
+    const leak = (why: string) =>
+      findings.push({ kind: 'key', device: grant.device, room, what: `it granted a key to ${person.name}, ${why}` });
+    const wasAdded = room.admin
+      ? this.accessAt(grant, room.id).addsOf(person.address).length > 0
+      : room.members.get(0)!.has(person);
+    if (!wasAdded) leak('who has no authorized add');
+    for (const readmission of new Set(this.removalsAt(grant, room, person).map(one => one.readmission))) {
+      if (!readmission) leak('whose removal it had');
+      else if (readmission !== 'readmitted') keyExceptions.set(readmission, (keyExceptions.get(readmission) ?? 0) + 1);
+    }
+  }
+
+  private async checkMessage(message: Posted, grants: Posted[], room: Room, person: Person, { findings }: KeyVerdict) {
+    const removals = this.removalsAt(message, room, person).filter(({ readmission }) => !readmission);
+    if (removals.length === 0 || person === message.device.person) return;
+    const sealed = parse(controlOf(message.wire));
+    for (const grant of grants) {
+      const key = (await keysFor(person, grant)).get(sealed.keyId);
+      if (!key) continue;
+      // Somebody who returns gets the shared history, as any new member does.
+      if (key.shared && removals.every(({ id, op }) => this.accessAt(grant, id).readmissionAfter(op))) continue;
+      const { text, type } = open(sealed, key, { chat: room.id, author: message.wire.author });
+      const content = text ? `"${text}"` : `message of type ${type}`;
+      const what = `${person.name}, whose removal it had, decrypts its ${content} with a key from ${grant.device.name}`;
+      findings.push({ kind: 'key', device: message.device, room, what });
+      return;
+    }
+  }
+}
+
+async function keysFor(person: Person, { wire, keys }: Posted): Promise<Map<string, ChatKey>> {
+  const { address, recoveryWords } = person;
+  if (!keys.has(person))
+    keys.set(person, await keysIn([wire], { address, secret: secretOf(entropyOf(recoveryWords)) }));
+  return keys.get(person)!;
+}

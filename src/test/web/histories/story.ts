@@ -1,0 +1,58 @@
+/** The setup of hand-written histories: three people in one group. */
+import { test } from 'node:test';
+import type { Node } from '../nodes.mjs';
+import * as deeds from './deeds';
+import { type Device, type Kind, KINDS } from './device';
+import { endRound, inWorld } from './judge';
+import type { Room } from './record';
+import type { Verdict } from './verdict';
+import type { World } from './world';
+
+export interface Cast {
+  readonly world: World;
+  /** Of all devices. */
+  readonly kind: Kind;
+  readonly a: Node;
+  /** Only with two nodes. Ben uses it, the others use `a`. */
+  readonly b: Node;
+  readonly ada: Device;
+  readonly ben: Device;
+  readonly cem: Device;
+  /** Ada's group of all three, without history. */
+  readonly club: Room;
+}
+
+export function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>, kind: Kind = 'page'): void {
+  test(kind === 'page' ? name : `Java: ${name}`, () =>
+    inWorld('story', nodes, async world => {
+      const [ada, ben, cem] = (await deeds.found(world, { Ada: kind, Ben: kind, Cem: kind })) as [
+        Device,
+        Device,
+        Device,
+      ];
+      const club = (await deeds.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
+      await deeds.makeLink(ada, club);
+      await endRound(world);
+      const [a, b] = world.servers.nodes as [Node, Node];
+      await tell({ world, kind, a, b, ada, ben, cem, club });
+    }),
+  );
+}
+
+/** Tells a story once with the page, and once with the Java client. */
+export function storyOfBoth(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>): void {
+  for (const kind of KINDS) story(name, nodes, tell, kind);
+}
+
+/** Writes a text, and lets it get as far as it can. */
+export async function say(...args: Parameters<typeof deeds.write>) {
+  const text = (await deeds.write(...args))!;
+  await args[0].world.settle();
+  return text;
+}
+
+/** The texts of a chat on a device, and its lines for those that it cannot open. */
+export const shown = ({ views }: Verdict, device: Device, room: Room): string[] =>
+  views
+    .find(view => view.device === device && view.room === room)!
+    .messages.flatMap(({ content }) => (content.type === 'text' ? content.text : content.type === 'closed' ? '?' : []));

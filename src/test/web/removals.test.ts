@@ -1,0 +1,67 @@
+/** Removals and leaves hold after a restore, and against hostile admins and nodes. */
+import assert from 'node:assert/strict';
+import { MINUTE } from './histories/clock';
+import * as deeds from './histories/deeds';
+import { endRound, judge, judgeAfterRestart } from './histories/judge';
+import { say, shown, storyOfBoth } from './histories/story';
+import { badGateway } from './histories/wire';
+
+storyOfBoth('a removed member gets no key from a device that has a join which the admin never saw', 1, async cast => {
+  const { world, kind, a, ada, ben, club } = cast;
+  await world.servers.backUp(a);
+  ada.setOnline(false);
+  const dora = (await deeds.newcomer(world, 'Dora', kind, a, club))!;
+  await world.settle();
+  await say(ben, club);
+  await world.servers.restore(a);
+  await world.settle(2 * MINUTE);
+  ada.setOnline(true);
+  await world.settle(2 * MINUTE);
+  assert.ok(await deeds.remove(ada, club, dora.person));
+  await world.settle();
+  await say(ben, club);
+
+  assert.deepEqual((await judgeAfterRestart(world)).keyExceptions, new Map());
+});
+
+storyOfBoth('a removed member stays out although her device joins again after a restore', 1, async cast => {
+  const { world, kind, a, ada, ben, cem, club } = cast;
+  await world.servers.backUp(a);
+  const dora = (await deeds.newcomer(world, 'Dora', kind, a, club))!;
+  await endRound(world);
+  dora.setOnline(false);
+  await deeds.remove(ada, club, dora.person);
+  await world.settle();
+  for (const device of [ada, ben, cem]) device.setOnline(false);
+  await world.servers.restore(a);
+  dora.setOnline(true);
+  await world.settle();
+  await world.heal();
+  await world.settle(2 * MINUTE);
+  await say(ada, club);
+
+  const verdict = await judgeAfterRestart(world);
+  assert.deepEqual(shown(verdict, dora, club), []);
+  assert.deepEqual(verdict.keyExceptions, new Map());
+});
+
+for (const type of ['closed', 'listed'])
+  storyOfBoth(`a join of a ${type} group fails while the node lacks the user’s leave`, 1, async cast => {
+    const { world, a, ada, ben, cem, club } = cast;
+    const group = type === 'closed' ? club : await deeds.createListed(ada, 'Juniors');
+    if (group.isListed) await deeds.join(ben, group);
+    await endRound(world);
+    await world.servers.backUp(a);
+    await deeds.leave(ben, group);
+    await endRound(world);
+    for (const device of [ada, cem]) device.setOnline(false);
+    ben.trap(/^POST \/records/, Infinity, badGateway);
+    await world.servers.restore(a);
+    await world.settle();
+
+    assert.equal(await deeds.join(ben, group), false);
+    await endRound(world);
+    assert.equal(ben.rowOf(group)?.role, undefined);
+    assert.ok(await deeds.join(ben, group));
+    await judge(world);
+  });

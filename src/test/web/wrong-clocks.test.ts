@@ -1,0 +1,31 @@
+/** A wrong clock of a device or a node destroys nothing. */
+import assert from 'node:assert/strict';
+import { MINUTE } from './histories/clock';
+import * as deeds from './histories/deeds';
+import { endRound, judgeAfterRestart } from './histories/judge';
+import { type Cast, say, shown, storyOfBoth } from './histories/story';
+
+const CIRCUMSTANCES: Record<string, (cast: Cast) => Promise<unknown>> = {
+  'has compared it with the node’s': ({ ben, club }) => say(ben, club),
+  'only receives events': async () => undefined,
+  async 'starts offline'({ ben }) {
+    ben.setOnline(false);
+    ben.kill();
+    await ben.start();
+  },
+};
+
+for (const [circumstance, arrange] of Object.entries(CIRCUMSTANCES))
+  storyOfBoth(`a clock that is ahead erases no text on a device that ${circumstance}`, 1, async cast => {
+    const { world, ada, ben, club } = cast;
+    await deeds.switchTimer(ada, club);
+    await endRound(world);
+    await say(ada, club);
+
+    ben.setClockError(60 * MINUTE);
+    await arrange(cast);
+    await deeds.write(ada, club);
+    await world.settle(2 * MINUTE);
+
+    assert.deepEqual(shown(await judgeAfterRestart(world), ben, club).sort(), [...world.record.texts.keys()]);
+  });
