@@ -72,7 +72,8 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   } as const;
   if (isGroup) await store.tables.group.change(CHAT, () => ({ ops: [create, add], cursor: '', withheld: false }));
   const groups = { current: async () => undefined } as unknown as Groups;
-  const session = { self: ADA, env, store, background: () => undefined } as unknown as Session;
+  const api = { unconfirmedMs: 0, confirmedNow: () => env.now() };
+  const session = { self: ADA, env, store, api, background: () => undefined } as unknown as Session;
   const messages = new Messages(session);
   const number = store.tables.chat.numberOf(CHAT)!;
   const rows = () => db.messagesBefore(number, LAST, 100);

@@ -1,8 +1,9 @@
 /** A wrong clock of a device or a node destroys nothing. */
 import assert from 'node:assert/strict';
+import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
 import * as deeds from './histories/deeds';
-import { endRound, judgeAfterRestart } from './histories/judge';
+import { endRound, judge, judgeAfterRestart } from './histories/judge';
 import { type Cast, say, shown, storyOfBoth } from './histories/story';
 
 const CIRCUMSTANCES: Record<string, (cast: Cast) => Promise<unknown>> = {
@@ -29,3 +30,25 @@ for (const [circumstance, arrange] of Object.entries(CIRCUMSTANCES))
 
     assert.deepEqual(shown(await judgeAfterRestart(world), ben, club).sort(), [...world.record.texts.keys()]);
   });
+
+storyOfBoth('without a node, a text is hidden on time and erased two hours later', 1, async cast => {
+  const { world, ada, ben, club } = cast;
+  const textsOfBen = async () => (await ben.app.open(club.id))!.messages.flatMap(message => nameIn(message) ?? []);
+  await deeds.switchTimer(ada, club);
+  const { name, time } = await say(ada, club);
+  await CIRCUMSTANCES['starts offline']!(cast);
+  await world.settle();
+  assert.deepEqual(await textsOfBen(), [name]);
+
+  for (const ms of [deeds.TIMER_MS, 120 * MINUTE]) {
+    await world.clock.skip(ms);
+    await world.settle();
+    assert.deepEqual(await textsOfBen(), []);
+  }
+
+  // A text that is merely hidden would reappear.
+  ben.setClockError(time - world.clock.now());
+  await world.settle(2 * MINUTE);
+  assert.deepEqual(await textsOfBen(), []);
+  assert.deepEqual([...(await judge(world)).exceptions.keys()], ['it has disappeared']);
+});

@@ -96,9 +96,6 @@ export class Device {
   }
 
   setClockError(ms: number): number {
-    // With such a clock it erases what will disappear by then.
-    const { world } = this;
-    world.furthestTime = Math.max(world.furthestTime, world.clock.now() + this.clockErrorMs);
     if (this.app instanceof JavaClient) this.app.setClockError(ms);
     return (this.clockErrorMs = ms);
   }

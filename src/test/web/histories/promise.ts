@@ -75,10 +75,10 @@ export class Promised {
     return disappears === undefined ? hadTimer || this.room.timerSince !== undefined : disappears < Infinity;
   }
 
-  /** Whether its timer has run out, if only by a wrong clock. */
+  /** Whether its timer has run out. */
   hasDisappeared(text: Text): boolean {
     const end = text.disappears ?? text.time + TIMER_MS - MINUTE;
-    return this.mayDisappear(text) && end <= Math.max(this.world.clock.now(), this.world.furthestTime);
+    return this.mayDisappear(text) && end <= this.world.clock.now();
   }
 
   /** Whether all members may read a text and its changes, whenever they came. */

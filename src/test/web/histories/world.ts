@@ -31,8 +31,6 @@ export class World {
   readonly story: (About & { round: number; line: string })[] = [];
   /** The story with all requests. */
   readonly log: string[] = [];
-  /** The latest time that a wrong clock has shown. */
-  furthestTime = 0;
   networkLink = '';
   private readonly began = this.clock.now();
 

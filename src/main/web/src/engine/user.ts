@@ -141,7 +141,8 @@ export class User {
     const takeShared = async (all: readonly Message[]) => (await this.map()).take(all);
     const ingest = (this.ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, takeShared));
     this.history = new History(session, groups, chats, ingest);
-    this.contents = new Contents(session, people, messages);
+    const clock = new Clock(session.env, this.end.signal);
+    this.contents = new Contents(session, people, messages, clock);
     this.sealer = new Sealer(session, people, this.audiences, keys, this.grantWriter, this.history);
     this.identity = new OwnIdentity(session, people);
     this.contacts = new Contacts(session, people);
@@ -156,7 +157,7 @@ export class User {
       this.typing,
       this.files,
       this.status,
-      new Clock(session.env, this.end.signal),
+      clock,
       this.successors,
     );
     const handBack = new HandBack(session, board, groups, this.files.uploadAgain, end);

@@ -192,7 +192,8 @@ public final class ClientOptions {
 
   /**
    * The limit for correcting the signed time by the node's clock, after a node has refused it. A
-   * dishonest node can shift the user's signed times by this much.
+   * dishonest node can shift the user's signed times by this much, and delay the erasure of expired
+   * messages for as long.
    */
   public Duration maxClockCorrection() {
     return maxClockCorrection;

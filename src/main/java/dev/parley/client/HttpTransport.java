@@ -23,6 +23,7 @@ import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,13 +95,19 @@ final class HttpTransport {
   private final Set<Runnable> closeTasks = ConcurrentHashMap.newKeySet();
   private final RecentValues<Write> writes;
   private final RecentValues<String> seenOps;
+  private final ConfirmedClock confirmedClock;
   private volatile boolean closed;
 
   HttpTransport(Http http, ClientOptions options) {
     this.http = http;
     this.options = options;
+    this.confirmedClock = new ConfirmedClock(options.clock(), options.maxClockCorrection());
     this.writes = new RecentValues<>(MAX_WRITES, WRITE_LIFETIME_MS, options.clock());
     this.seenOps = new RecentValues<>(MAX_SEEN_OPS, WRITE_LIFETIME_MS, options.clock());
+  }
+
+  ConfirmedClock confirmedClock() {
+    return confirmedClock;
   }
 
   /** Keeps the tokens of a header, so that a sibling waits for these records. */
@@ -138,6 +145,7 @@ final class HttpTransport {
                 .recover(failure -> unreachable(node, failure))
                 .map(
                     answer -> {
+                      parseDate(answer.date()).ifPresent(confirmedClock::update);
                       if (signed != null && answer.written() != null) {
                         wrote(signed.author(), answer.written());
                       }
@@ -315,15 +323,17 @@ final class HttpTransport {
   }
 
   private Duration skew(String date) {
-    if (date == null) {
-      return null;
-    }
+    return parseDate(date)
+        .map(nodeTime -> Duration.between(options.clock().instant(), nodeTime))
+        .orElse(null);
+  }
+
+  private static Optional<Instant> parseDate(String header) {
     try {
-      Instant nodeTime =
-          ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
-      return Duration.between(options.clock().instant(), nodeTime);
+      return Optional.ofNullable(header)
+          .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
     } catch (DateTimeParseException e) {
-      return null;
+      return Optional.empty();
     }
   }
 }

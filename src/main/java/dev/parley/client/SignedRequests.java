@@ -439,6 +439,18 @@ public final class SignedRequests {
     return options.clock().instant().plus(correction).toEpochMilli();
   }
 
+  /** Returns the time by which messages are erased. See {@link ConfirmedClock}. */
+  public long confirmedNowMs() {
+    return transport.confirmedClock().nowMs();
+  }
+
+  /** Asks the current node for its time, without retries, unless it has just responded. */
+  public Future<Void> confirmTime() {
+    return transport.confirmedClock().isStale()
+        ? transport.send(nodes.current(), "GET", "/node", null, null).mapEmpty()
+        : Future.succeededFuture();
+  }
+
   /** Whether an hlc is not in the future, allowing for the drift of clocks. */
   boolean isDue(long hlc) {
     return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;

@@ -1,6 +1,7 @@
 /** Erases messages when their time has come. Every tab does it, since timers are slow in a hidden one. */
 import type { ChatId, MessageId, Time } from '../../model';
 import type { Cancel } from '../base/environment';
+import { tolerate } from '../base/errors';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from '../sync/groups';
 import { hasCode } from '../sync/node/api';
@@ -40,18 +41,24 @@ export class Eraser {
   }
 
   private async sweep(): Promise<void> {
-    const { db, tables } = this.session.store;
+    const { api, env, store } = this.session;
+    const { db, tables } = store;
     this.next = Infinity;
     // Also if this fails.
-    this.wakeAt(this.session.env.now() + LONGEST_WAIT_MS);
-    for (const [number, ids] of await db.due(this.session.env.now())) {
+    this.wakeAt(env.now() + LONGEST_WAIT_MS);
+    // Only the node can tell whether the device has slept, or its clock has jumped.
+    if (api.unconfirmedMs > 0 && ((await db.nextDue()) ?? Infinity) <= env.now())
+      await api.node(true).catch(tolerate(env));
+    const now = env.now();
+    for (const [number, ids] of await db.due(api.confirmedNow())) {
       const chat = tables.chat.ids.peek().find(id => tables.chat.numberOf(id) === number);
       // Another tab has just made the chat.
       if (!chat) return;
       const unconfirmed = await this.messages.review(chat, ids);
       if (unconfirmed.length > 0) this.session.background(this.eraseForAdmins(chat, unconfirmed));
     }
-    this.wakeAt((await db.nextDue()) ?? Infinity);
+    const due = (await db.nextDue()) ?? Infinity;
+    this.wakeAt(due > now ? due : due + api.unconfirmedMs);
   }
 
   /** The admin may have been removed while this device was offline. Without an answer, it tries again a day later. */

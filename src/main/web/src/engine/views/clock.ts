@@ -19,11 +19,17 @@ export class Clock {
   }
 
   isBefore(time: Time): boolean {
-    const now = this.env.now();
-    if (time <= now) return false;
-    if (time === Infinity || this.end.aborted) return true;
+    if (time <= this.env.now()) return false;
+    if (time < Infinity) this.watch(time);
+    return true;
+  }
+
+  /** Recomputes the calling signal at a time, and periodically before and after it, since the clock may be corrected. */
+  watch(time: Time): void {
+    if (this.end.aborted) return;
     void this.ticks.value;
-    const next = Math.min(time, now + LONGEST_WAIT_MS);
+    const now = this.env.now();
+    const next = Math.min(time >= now ? time : Infinity, now + LONGEST_WAIT_MS);
     if (next < this.next) {
       this.next = next;
       this.cancelTimer?.();
@@ -32,6 +38,5 @@ export class Clock {
         this.ticks.value++;
       });
     }
-    return true;
   }
 }

@@ -17,6 +17,7 @@ import { isUnsigned, postedToBe } from '../store/messages/outgoing';
 import { idOf, MENTION_MARK, viewOf } from '../store/messages/stored';
 import type { People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
+import type { Clock } from './clock';
 
 type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & Partial<Pick<Stored, 'control'>>;
 type QuoteOf = (id: MessageId) => Quote;
@@ -57,6 +58,7 @@ export class Contents {
     private readonly session: Session,
     private readonly people: People,
     private readonly messages: Messages,
+    private readonly clock: Clock,
   ) {
     session.store.onMessages(({ outdated }) => outdated.length > 0 && this.rewrites.value++);
   }
@@ -75,7 +77,10 @@ export class Contents {
 
   view(chat: ChatId, message: Stored, unsent = this.unsent(message)): MessageView {
     const pending = this.pending(message.id, unsent.filter(isUnderWay));
-    return viewOf(message, this.messages.facts(chat), this.session.env.now(), pending);
+    const view = viewOf(message, this.messages.facts(chat), this.session.env.now(), pending);
+    // A text is hidden on time, although erasing it may have to wait for the node.
+    if (view.disappearsAt !== undefined) this.clock.watch(view.disappearsAt);
+    return view;
   }
 
   viewOfOutgoing(outgoing: Outgoing): MessageView {

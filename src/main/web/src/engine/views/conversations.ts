@@ -223,8 +223,11 @@ export class Conversations {
       };
     }
     if (!last || isClosedToNewcomer(chat, last)) return this.joiningOf(chat);
-    // At the start it may not be erased yet.
-    if (last.disappears !== undefined && last.disappears <= this.session.env.now()) return this.joiningOf(chat);
+    if (last.disappears !== undefined) {
+      // It may not be erased yet.
+      this.clock.watch(last.disappears);
+      if (last.disappears <= this.session.env.now()) return this.joiningOf(chat);
+    }
     if (chat.role && chat.rejoined && isBeforeJoining(chat, last)) return this.joiningOf(chat);
     const own = isOwn(this.session, last.author);
     return {

@@ -168,7 +168,7 @@ final class ChatReader {
         tryToFetch(() -> caughtUp.set(catchUp(chat, isNewest, limit, needed)));
     CatchUp pass = caughtUp.get();
     if (pass == null) {
-      eraseExpired();
+      eraseConfirmed();
       return new AnswerImpl<>(
           storedPage(chat, view().rows(chat, range, limit), false, List.of()), failure);
     }
@@ -266,22 +266,41 @@ final class ChatReader {
   }
 
   /**
-   * Erases what has disappeared. It needs no node. A disk that is full must not keep the user from
+   * Erases what has disappeared. Neither a full disk nor an unreachable node may keep the user from
    * reading.
    */
   void eraseExpired() {
-    tryToFetch(() -> storage.history().eraseExpired(self, nowMs()));
+    tryToFetch(this::confirmTimeIfDue);
+    eraseConfirmed();
   }
 
-  /** Erases that, and what admins have deleted for good. What fails is tried again next time. */
+  private void eraseConfirmed() {
+    tryToFetch(() -> storage.history().eraseExpired(self, confirmedNowMs()));
+  }
+
+  /**
+   * Erases what has disappeared, and what admins have deleted for good. What fails is tried again
+   * next time.
+   */
   void eraseDue() {
+
     eraseExpired();
     tryToFetch(
         () ->
             storage
                 .history()
-                .groupsToCheck(nowMs())
+                .groupsToCheck(confirmedNowMs())
                 .forEach(group -> tryToFetch(() -> eraseHidden(group))));
+  }
+
+  private void confirmTimeIfDue() {
+    if (storage.history().hasDue(nowMs())) {
+      await(client.plain().requests().confirmTime());
+    }
+  }
+
+  private long confirmedNowMs() {
+    return client.plain().requests().confirmedNowMs();
   }
 
   private void eraseHidden(Hash group) {
@@ -293,7 +312,7 @@ final class ChatReader {
           .eraseHidden(
               group,
               ChatFacts.ofGroup(self, client.knownGroupState(group), user -> false),
-              nowMs());
+              confirmedNowMs());
     }
   }
 }

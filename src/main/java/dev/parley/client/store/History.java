@@ -198,6 +198,11 @@ public final class History {
     eraseDue(row -> !awaitsAdmins(row, nowMs), ChatFacts.ofGroup(self, null, user -> false), nowMs);
   }
 
+  /** Whether some message may have to be erased by a time. */
+  public boolean hasDue(long nowMs) {
+    return database.read(() -> !rows.due(nowMs).isEmpty());
+  }
+
   /** The groups with a delete that is final now, if its author is still an admin. */
   public List<Hash> groupsToCheck(long nowMs) {
     return database.read(

@@ -100,7 +100,8 @@ final class Ingest {
             .map(read -> StoredMessage.of(read, nowMs))
             .map(message -> isLate(message, before) ? message.asLate() : message)
             .toList();
-    boolean hasChanged = storage.history().add(messages, facts, nowMs);
+    boolean hasChanged =
+        storage.history().add(messages, facts, client.plain().requests().confirmedNowMs());
     storage
         .chats()
         .update(

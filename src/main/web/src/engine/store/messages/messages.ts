@@ -1,6 +1,6 @@
 /** The one place where messages are written to this device. A change is stored in the row of its target. */
 import { batch } from '@preact/signals';
-import type { Address, ChatId, MessageId } from '../../../model';
+import type { Address, ChatId, MessageId, Time } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
@@ -26,6 +26,13 @@ export interface Along {
   readonly cursor?: (() => string | undefined) | undefined;
 }
 
+interface Context {
+  readonly self: Address;
+  readonly env: Environment;
+  readonly store: Store;
+  readonly api: { confirmedNow(): Time };
+}
+
 export class Messages {
   private readonly peerOf = computedFor(id => this.session.store.tables.chat.get(id)?.peer);
   private readonly stateOf = computedFor(id => {
@@ -33,7 +40,7 @@ export class Messages {
     return ops && resolved(ops);
   });
 
-  constructor(private readonly session: { readonly self: Address; readonly env: Environment; readonly store: Store }) {}
+  constructor(private readonly session: Context) {}
 
   /** What the rules need to know about a chat. It is reactive, and has a group's state once its ops are loaded. */
   facts(id: ChatId): ChatFacts {
@@ -98,7 +105,7 @@ export class Messages {
     const facts = await this.loadFacts(id);
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
-      const update = new Update(rows, old, facts, this.session.env.now(), (keptDays(this.session.store) + 1) * DAY);
+      const update = new Update(rows, old, facts, this.session.api.confirmedNow(), (keptDays(store) + 1) * DAY);
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

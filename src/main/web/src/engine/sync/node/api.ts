@@ -1,5 +1,5 @@
 /** Signed requests to the node in use. */
-import { type Access, Refusal } from '../../../model';
+import { type Access, Refusal, type Time } from '../../../model';
 import { Activity } from '../../base/activity';
 import { utf8 } from '../../base/bytes';
 import { type Environment, timeoutSignal } from '../../base/environment';
@@ -19,6 +19,8 @@ const MAX_CLOCK_ERROR_MS = 20_000;
  * node could keep requests dated in the future and replay them later.
  */
 const MAX_CORRECTION_MS = 2 * HOUR;
+/** Smaller differences between clocks are ignored, since the Date header has a resolution of one second. */
+const CLOCK_TOLERANCE_MS = 2_000;
 /** How often a request is sent while a load balancer may have a better node for it. */
 const BALANCER_ATTEMPTS = 3;
 /** The same for an operator's request, which only one of the nodes accepts. */
@@ -127,6 +129,8 @@ export class Api {
   /** The peer id of the other node that `info` is about. */
   private infoOf: string | undefined;
   private clockError = 0;
+  /** The time that both clocks had reached when they were last compared, less the monotonic time then. */
+  private confirmedOffset = -Infinity;
   private running = new AbortController();
 
   /**
@@ -179,6 +183,20 @@ export class Api {
     return Math.abs(this.clockError) > MAX_CLOCK_ERROR_MS;
   }
 
+  /**
+   * How far this device's clock is ahead of the time that the node has confirmed. It is limited, so a dishonest or
+   * unreachable node cannot keep a message from being erased.
+   */
+  get unconfirmedMs(): number {
+    const aheadMs = Math.round(this.env.now() - this.env.monotonic() - this.confirmedOffset);
+    return aheadMs < CLOCK_TOLERANCE_MS ? 0 : Math.min(aheadMs, MAX_CORRECTION_MS);
+  }
+
+  /** Returns the time by which messages are erased. */
+  confirmedNow(): Time {
+    return this.env.now() - this.unconfirmedMs;
+  }
+
   /** The node's info, cached unless `fresh`. */
   node(fresh = false): Promise<NodeInfo> {
     const peer = this.away()?.peer;
@@ -203,8 +221,8 @@ export class Api {
       throw new Unreachable('another node has the address');
     // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
     const date = Date.parse(response.headers.get('date') ?? '');
-    // The Date header has a resolution of one second.
-    if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + received) / 2;
+    if (date) this.clockError = Math.abs(date - sent) < CLOCK_TOLERANCE_MS ? 0 : date + 500 - (sent + received) / 2;
+    this.confirmedOffset = this.env.now() + Math.min(0, this.clockError) - this.env.monotonic();
     return { ...info, peer_id: expected ?? this.siblings.choose(info.peer_id) };
   }
 
