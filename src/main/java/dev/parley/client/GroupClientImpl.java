@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
 
 import dev.parley.base.BoundedMap;
@@ -226,6 +227,25 @@ public final class GroupClientImpl implements GroupClient {
   /** See {@link OpStore#added}. */
   public Future<Void> added(Hash chat, Address user) {
     return store == null ? Future.succeededFuture() : store.added(chat, user);
+  }
+
+  /**
+   * Fails unless the ops that the device keeps make the user a member. A node that lacks the user's
+   * leave reports a successful join without storing one.
+   */
+  public Future<Void> verifyJoin(Hash chat) {
+    return encrypts()
+        ? ops(chat).compose(ops -> requests.compute(() -> requireJoined(GroupState.of(ops))))
+        : Future.succeededFuture();
+  }
+
+  private Void requireJoined(GroupState state) {
+    if (!state.membership(requests.address()).isMember()) {
+      throw new RefusedException(
+          CONFLICT,
+          "the node accepted the join, but the group's signed changes do not make you a member: try again later");
+    }
+    return null;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.ApiException;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
@@ -76,8 +79,22 @@ public final class LinkClient {
           Stream.of(joined.network(), joined.group())
               .filter(Objects::nonNull)
               .forEach(to -> onJoin.accept(to, link));
+          if (joined.group() != null) {
+            verifyJoin(joined.group().chat());
+          }
           return joined;
         });
+  }
+
+  private void verifyJoin(Hash group) {
+    try {
+      await(client.groups().verifyJoin(group));
+    } catch (ApiException e) {
+      // A user who waits for approval cannot read the group yet.
+      if (!ApiException.isWaiting(e)) {
+        throw e;
+      }
+    }
   }
 
   /** Repeats a join that a node has lost. It leaves the link's group out unless that is wanted. */

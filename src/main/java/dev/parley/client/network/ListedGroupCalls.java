@@ -68,6 +68,7 @@ final class ListedGroupCalls {
     try {
       Joining.accept(
           client, group, await(client.requests().query(path, new JsonObject(), Joining::stamp)));
+      await(client.groups().verifyJoin(group));
     } catch (ApiException e) {
       throw e.code().equals("invitation_ended") ? explained(e) : e;
     }

@@ -1,5 +1,5 @@
 /** Lists and joins the groups that are open to all people of a private network. */
-import type { ChatId } from '../../../model';
+import { type ChatId, Refusal } from '../../../model';
 import type { ListedGroup } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
@@ -55,7 +55,10 @@ export async function postListedJoin({ api }: Session, id: ChatId): Promise<void
 export async function joinListed(parts: ListingParts, id: ChatId): Promise<void> {
   await postListedJoin(parts.session, id);
   await parts.groups.refresh(id);
-  await acceptChat(parts, id, parts.session.store.tables.chat.at(id).peek()?.joined);
+  const chat = parts.session.store.tables.chat.at(id).peek();
+  // A node that lacks the user's leave reports success without signing a join.
+  if (!chat?.role) throw new Refusal({ code: 'node_withholds', chat: id });
+  await acceptChat(parts, id, chat.joined);
 }
 
 /** A node that was restored from a backup may have forgotten that the user has left. */

@@ -248,7 +248,7 @@ final class SteeredDevice implements Outbox.Listener {
 
   private void join(JoinLink link, String name) {
     if (isStarted) {
-      await(client.join(link));
+      await(client.join(link).recover(SteeredDevice::gone));
     } else {
       joinAsNewcomer(link, name);
     }
@@ -408,7 +408,7 @@ final class SteeredDevice implements Outbox.Listener {
     return text;
   }
 
-  private static Future<Receipt> gone(Throwable failure) {
+  private static <T> Future<T> gone(Throwable failure) {
     return Future.failedFuture(
         failure instanceof RefusedException || failure instanceof Malformed
             ? new NotOffered()
