@@ -41,6 +41,8 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
     count('pins', result.pins);
     count('texts on devices', result.deliveries);
     count('restores and lost disks', result.losses);
+    count('verdicts repeated after a pause', result.repeatedVerdicts);
+    result.keyExceptions.forEach((grants, exception) => count(`grants with the exception "${exception}"`, grants));
     result.exceptions.forEach((names, exemption) => count(`texts with the exemption "${exemption}"`, names.size));
   } catch (error) {
     count('histories failed', 1);

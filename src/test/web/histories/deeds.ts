@@ -252,6 +252,7 @@ export async function createListed(device: Device, name: string): Promise<Room> 
 export const makeLink = (device: Device, room: Room) =>
   attempt(deedOf(device), `makes a link to ${room.name}`, { room }, async app => {
     room.link = await app.makeLink(room.id);
+    room.linkSince = device.world.clock.now();
   });
 
 /** The dialog of two people who are in the network from the first round on. */

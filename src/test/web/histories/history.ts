@@ -39,6 +39,8 @@ export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) =
     const pins = texts.flatMap(text => text.pins).length;
     return {
       ...verdict,
+      exceptions: world.exemptions,
+      repeatedVerdicts: world.repeatedVerdicts,
       executed,
       skipped,
       texts: texts.length,

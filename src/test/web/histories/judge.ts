@@ -49,10 +49,13 @@ export async function judge(world: World): Promise<Verdict> {
   for (const ms of PATIENCE_MS) {
     if (verdict.findings.length === 0) break;
     world.trace(`the judge waits, because of ${headOf(verdict.findings[0]!)}`);
+    world.repeatedVerdicts++;
     await world.settle(ms);
     verdict = await verdictOn(world);
   }
   if (verdict.findings.length > 0) throw new BrokenPromise(world, verdict.findings);
+  for (const [excuse, names] of verdict.exceptions)
+    world.exemptions.set(excuse, new Set([...(world.exemptions.get(excuse) ?? []), ...names]));
   return verdict;
 }
 

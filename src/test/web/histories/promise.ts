@@ -6,7 +6,10 @@ import type { Chronicle, Deed, Person, Room, Standing, Text, Update } from './re
 import type { View } from './view';
 import type { World } from './world';
 
-/** Why a member need not see a message. The first two are no exceptions, since nothing was promised. */
+/**
+ * Why a device may lack a message, or show it differently. The first two are no exemptions, since nothing was promised.
+ * Each other one is counted, and a story asserts it by this name. None may concern who gets a key.
+ */
 export type Excuse =
   | 'it was never shown as sent'
   | 'it was written for others'
@@ -14,6 +17,9 @@ export type Excuse =
   | 'its author was no member'
   | 'the nodes have lost it, and its author is out'
   | 'the nodes have lost its file, and Java keeps no copy'
+  | 'the nodes have lost its first attempt'
+  | 'the nodes have lost its reader’s first join'
+  | 'the tab was killed before it had stored the file'
   | 'its writer did not know of the reader';
 
 export class Promised {
@@ -60,17 +66,6 @@ export class Promised {
     return text.stamps.size > 1 && this.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
   }
 
-  /** A Java client that has missed the answer fetches its text from the node. It cannot once its user is removed. */
-  private mayLackCopy(text: Text): boolean {
-    const { device, round, stamps } = text;
-    return (
-      device.kind === 'Java' &&
-      !text.wasShownAsSent &&
-      this.record.changesOf(this.room, device.person, round).some(one => !one.isIn && one.time > text.time) &&
-      this.record.mayBeLost(text, this.world.servers.nodes, stamps)
-    );
-  }
-
   private mayDisappear({ disappears, hadTimer }: Text): boolean {
     return disappears === undefined ? hadTimer || this.room.timerSince !== undefined : disappears < Infinity;
   }
@@ -102,8 +97,7 @@ export class Promised {
     const isHiddenByAll = this.views.every(view => !this.members.has(view.device.person) || !view.texts.has(text.name));
     if (isHiddenByAll && !this.wasAllowed(text) && !this.members.has(text.device.person))
       return 'its author was no member';
-    const isLost = this.isLostForGood(text) || (!own && this.mayLackCopy(text));
-    return isLost ? 'the nodes have lost it, and its author is out' : notCounted;
+    return this.isLostForGood(text) ? 'the nodes have lost it, and its author is out' : notCounted;
   }
 
   /** The same for an edit, a reaction, a vote or a delete of a text. */

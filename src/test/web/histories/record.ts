@@ -64,8 +64,6 @@ export interface Text extends Deed {
   readonly pins: (Deed & { readonly isPinned: boolean })[];
   /** The times that devices show for it. A text that was sent twice has two. */
   readonly stamps: Set<Time>;
-  /** Set once a verdict has seen it as sent on its writer's device. */
-  wasShownAsSent?: true;
   /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */
   disappears?: Time;
 }
@@ -85,6 +83,8 @@ export interface Room {
   /** When somebody first tried to set a timer. */
   timerSince?: Time;
   link?: string;
+  /** When the link was created. */
+  linkSince?: Time;
 }
 
 /** `either`: the record allows both. */
@@ -130,30 +130,23 @@ export class Chronicle {
     return this.losses.some(({ round, since }) => round === this.round && since.time <= (done?.time ?? Infinity));
   }
 
-  /** Whether the nodes may have lost a join before an admin saw it. A member who has it cannot hand it back. */
-  mayHaveUnseenJoin(room: Room, address: Address): boolean {
-    return room.changes.some(
-      ({ person, isIn, device, round, time, done }) =>
-        isIn &&
-        person.address === address &&
-        device.person === person &&
-        this.losses.some(
-          loss => loss.round === round && loss.time >= time && loss.since.time <= (done?.time ?? Infinity),
-        ),
-    );
+  /** Whether a change is a join that an earlier removal revokes. A node that lacks the removal accepts such a join. */
+  private isRevoked(room: Room, join: Change): 'yes' | 'no' | 'maybe' {
+    const { person, device, isIn, time } = join;
+    if (!isIn || device.person !== person) return 'no';
+    const byAdmins = room.changes.filter(one => one.person === person && one.device.person !== person);
+    const removals = byAdmins.filter(one => !one.isIn && one.time < time && one.time > (room.linkSince ?? 0));
+    const liftsOf = (removal: Change) => byAdmins.filter(one => room.isListed && one.isIn && one.time > removal.time);
+    if (removals.some(removal => removal.done && liftsOf(removal).length === 0)) return 'yes';
+    return removals.every(removal => liftsOf(removal).some(add => add.done)) ? 'no' : 'maybe';
   }
 
   /** Whether a person must be in a chat when this round ends. Of changes at two nodes, either may win. */
   outcome(room: Room, person: Person): Standing {
-    const changes = this.changesOf(room, person);
+    const changes = this.changesOf(room, person).filter(change => this.isRevoked(room, change) !== 'yes');
     const last = changes.at(-1);
     if (!last) return this.wasIn(room, person) ? 'in' : 'out';
-    // A node that lacks a ban lets the person in, and the group's node removes her again.
-    const mayBeBanned = room.changes.some(one => one.person === person && !one.isIn && one.device.person !== person);
-    if (room.isListed && mayBeBanned && last.isIn && last.device.person === person) return 'either';
-    // At a node that has lost a leave, a join has nothing to do. The leave counts when it is handed back.
-    const leave = room.changes.findLast(one => one.person === person && one.round < this.round);
-    if (last.isIn && leave && !leave.isIn && this.mayHaveLost(leave)) return 'either';
+    if (this.isRevoked(room, last) === 'maybe') return 'either';
     const isSure = last.done && (changes.length === 1 || this.wereAt(last.done.node, changes, last.done.time + 1));
     return isSure ? (last.isIn ? 'in' : 'out') : 'either';
   }
@@ -178,6 +171,7 @@ export class Chronicle {
       const isMisled = deed.device.round === deed.round && this.losses.some(({ round }) => round === deed.round);
       return isMisled && isShown !== wasIn ? 'either' : wasIn ? 'in' : 'out';
     }
+    if (this.isRevoked(room, last) !== 'no') return 'either';
     const wasSeen = changes.length === 1 && last.time < deed.time && isShown === last.isIn && isShown !== wasIn;
     if (!wasSeen && !this.wereAt(this.nodeOf(deed, stamp), changes, stamp)) return 'either';
     return last.isIn ? 'in' : 'out';

@@ -6,7 +6,7 @@ import { reactionIn, voteIn } from './deeds';
 import type { Device } from './device';
 import type { KeyVerdict } from './key-oracle';
 import { type Excuse, possibleValues, Promised } from './promise';
-import type { Change, Deed, Person, Room, Text } from './record';
+import type { Deed, Person, Room, Text } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
@@ -98,8 +98,6 @@ class RoomVerdict {
         text.stamps.add(message.time);
         text.disappears = Math.min(text.disappears ?? Infinity, message.disappears ?? Infinity);
       }
-      const writers = this.views.find(view => view.device === text.device)!;
-      if (writers.texts.get(text.name)?.some(isSent)) text.wasShownAsSent = true;
       for (const view of this.views) this.checkCopies(text, view);
       for (const view of ofMembers) this.checkText(text, view);
       this.checkAgreement(text, ofMembers);
@@ -125,9 +123,8 @@ class RoomVerdict {
       this.find('different', admins, `the title is "${title}"`);
     for (const view of this.views.filter(({ device }) => !device.person.isOut)) {
       const isMember = members.has(view.device.person);
-      const listed = view.members.filter(one => admins.members.includes(one) || !record.mayHaveUnseenJoin(room, one));
       if (isMember !== Boolean(view.row?.role)) this.find('different', view, `its user's role is ${view.row?.role}`);
-      else if (isMember && `${listed} ${view.row!.title}` !== `${admins.members} ${title}`)
+      else if (isMember && `${view.members} ${view.row!.title}` !== `${admins.members} ${title}`)
         this.find(
           'different',
           view,
@@ -182,8 +179,11 @@ class RoomVerdict {
     if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quotedName !== text.replyTo!.name))
       differs(`quotes ${JSON.stringify(quote)}`);
     const end = message.disappears ?? Infinity;
-    const mustEnd = text.hadTimer || (text.disappears !== Infinity && !promised.mayLackFirstAttempt(text));
-    if (end < world.clock.now() - MINUTE || (end === Infinity && mustEnd)) differs('does not disappear');
+    if (end < world.clock.now() - MINUTE || (end === Infinity && text.hadTimer)) differs('does not disappear');
+    else if (end === Infinity && text.disappears !== Infinity) {
+      if (promised.mayLackFirstAttempt(text)) this.except('the nodes have lost its first attempt', text);
+      else differs('disappears only on other devices');
+    }
     if (view.files.get(text.name) !== text.file) {
       if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
       else if (promised.mayLackFile(text)) this.except('the nodes have lost its file, and Java keeps no copy', text);
@@ -194,8 +194,10 @@ class RoomVerdict {
   private isStuck(text: Text, { delivery }: Shown): boolean {
     if (delivery?.state === 'lost') return !this.promised.isLostForGood(text);
     if (delivery?.state !== 'failed') return delivery?.state === 'waiting' || delivery?.state === 'sending';
-    // The tab was killed before it had encrypted the file.
-    if (delivery.problem.code === 'file_lost' && text.stamps.size === 0) return false;
+    if (delivery.problem.code === 'file_lost' && text.stamps.size === 0) {
+      this.except('the tab was killed before it had stored the file', text);
+      return false;
+    }
     return [text, ...text.edits, ...text.deletes].every(deed => this.promised.wasAllowed(deed));
   }
 
@@ -203,6 +205,7 @@ class RoomVerdict {
   private checkAgreement(text: Text, views: readonly View[]): void {
     const { promised } = this;
     const hasOnePlace = !promised.mayLackFirstAttempt(text);
+    if (!hasOnePlace) this.except('the nodes have lost its first attempt', text);
     const faceOf = ({ content, time, reactions = [], voters = [] }: Shown) =>
       [
         content.type === 'text' && content.text,
@@ -266,34 +269,35 @@ class RoomVerdict {
     const { row, messages, device } = view;
     if (!row) return;
     const { record } = this.world;
-    // A device whose join was lost joins again by itself, and its user's membership begins anew.
-    // It needs the link by which she came, unless the group is listed.
-    const mayBeRepeated = (change: Change) =>
-      (this.room.isListed || change.device.person === change.person) && record.mayHaveLost(change);
-    const isAfterJoin = (text: Text) =>
-      !this.room.changes.some(
-        one => one.person === device.person && (one.time > text.time - MINUTE || mayBeRepeated(one)),
-      );
+    const changes = this.room.changes.filter(({ person }) => person === device.person);
+    const isAfterJoin = (text: Text) => changes.every(({ time }) => time <= text.time - MINUTE);
+    // A device repeats a lost join. For a device that has only the second one, the membership begins later.
+    const mayHaveRejoined = changes.some(
+      one => one.isIn && one.device.person === one.person && record.mayHaveLost(one),
+    );
+    const overlooks = (what: string, text: Text) =>
+      mayHaveRejoined
+        ? this.except('the nodes have lost its reader’s first join', text)
+        : this.find('list', view, what, text);
     const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
     const lastText = last && record.texts.get(nameIn(last) ?? '');
     const [shown, previewed] = [last, row.last].map(
       one => one?.content.type === 'text' && questionOrText(one.content.text),
     );
     const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
-    if (shown !== previewed && (previewed || mustBePreviewed) && !(lastText && this.promised.hasDisappeared(lastText)))
-      this.find(
-        'list',
-        view,
-        `the preview is ${JSON.stringify(row.last?.content)}, the last text "${shown}"`,
-        lastText,
-      );
+    if (shown !== previewed && !(lastText && this.promised.hasDisappeared(lastText))) {
+      const what = `the preview is ${JSON.stringify(row.last?.content)}, the last text "${shown}"`;
+      if (previewed) this.find('list', view, what, lastText);
+      else if (mustBePreviewed) overlooks(what, lastText);
+    }
 
     const news = this.texts.filter(text => text.round === record.round && text.device.person !== device.person);
-    const least = news.filter(text => view.texts.has(text.name) && isAfterJoin(text)).length;
+    const unread = news.filter(text => view.texts.has(text.name) && isAfterJoin(text));
     const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
     // A line of an earlier round is new too, if the nodes list it only since its author is back.
     const most = lines.filter(({ id }) => !device.read.has(id)).length;
-    if ((row.unread < least && !row.unreadCapped) || row.unread > most)
-      this.find('list', view, `it counts ${row.unread} unread texts, and not ${least} to ${most}`);
+    const count = `it counts ${row.unread} unread texts, and not ${unread.length} to ${most}`;
+    if (row.unread > most) this.find('list', view, count);
+    else if (row.unread < unread.length && !row.unreadCapped) overlooks(count, unread[0]!);
   }
 }

@@ -3,6 +3,7 @@ import { Clock, SECOND } from './clock';
 import type { Device } from './device';
 import { Jvm } from './jvm';
 import { KeyOracle } from './key-oracle';
+import type { Excuse } from './promise';
 import { Chronicle, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Filter } from './wire';
@@ -31,6 +32,10 @@ export class World {
   readonly story: (About & { round: number; line: string })[] = [];
   /** The story with all requests. */
   readonly log: string[] = [];
+  /** The names of the texts that any passing verdict has exempted. */
+  readonly exemptions = new Map<Excuse, Set<string>>();
+  /** How often the oracle had findings, and looked again after a pause. */
+  repeatedVerdicts = 0;
   networkLink = '';
   private readonly began = this.clock.now();
 

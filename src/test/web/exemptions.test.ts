@@ -1,0 +1,63 @@
+/** A story for each exemption of the histories' oracle that no other file asserts. If one is no longer needed, delete both. */
+import assert from 'node:assert/strict';
+import { MINUTE } from './histories/clock';
+import * as deeds from './histories/deeds';
+import { judge } from './histories/judge';
+import type { Excuse } from './histories/promise';
+import { say, story, storyOfBoth } from './histories/story';
+import { killBeforeAnswer, MESSAGE } from './histories/wire';
+import type { World } from './histories/world';
+
+async function assertOnlyExemption(world: World, exemption: Excuse): Promise<void> {
+  assert.deepEqual([...(await judge(world)).exceptions.keys()], [exemption]);
+}
+
+story(
+  'a file that the node has lost stays lost',
+  1,
+  async ({ world, a, ada, club }) => {
+    await world.servers.backUp(a);
+    await say(ada, club, { hasFile: true });
+    await world.servers.restore(a);
+
+    await assertOnlyExemption(world, 'the nodes have lost its file, and Java keeps no copy');
+  },
+  'Java',
+);
+
+story('a text fails if its tab is killed while it stores the file', 1, async ({ world, ada, club }) => {
+  await say(ada, club);
+  ada.killAtWrite(2);
+  await say(ada, club, { hasFile: true });
+
+  await assertOnlyExemption(world, 'the tab was killed before it had stored the file');
+});
+
+storyOfBoth('a text has two timestamps if the node loses its unanswered first attempt', 1, async cast => {
+  const { world, a, ada, club } = cast;
+  await say(ada, club);
+  await world.servers.backUp(a);
+  ada.trap(MESSAGE, 1, killBeforeAnswer);
+  await say(ada, club);
+  await world.servers.restore(a);
+  await world.settle();
+
+  await assertOnlyExemption(world, 'the nodes have lost its first attempt');
+});
+
+storyOfBoth('a device that has only its user’s second join counts no earlier text as unread', 1, async cast => {
+  const { world, kind, a, ada, ben } = cast;
+  const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], true))!;
+  await deeds.makeLink(ada, trip);
+  await world.settle();
+  await world.servers.backUp(a);
+  ada.setOnline(false);
+  const dora = (await deeds.newcomer(world, 'Dora', kind, a, trip))!;
+  await world.settle(2 * MINUTE);
+  await say(ben, trip);
+  await world.servers.restore(a);
+  await world.settle(2 * MINUTE);
+  await deeds.anotherDevice(dora, kind, a);
+
+  await assertOnlyExemption(world, 'the nodes have lost its reader’s first join');
+});
