@@ -1,10 +1,12 @@
 /** Removals and leaves hold after a restore, and against hostile admins and nodes. */
 import assert from 'node:assert/strict';
+import { addBackdated, lieTo } from './histories/adversaries';
 import { MINUTE } from './histories/clock';
 import * as deeds from './histories/deeds';
 import { endRound, judge, judgeAfterRestart } from './histories/judge';
-import { say, shown, storyOfBoth } from './histories/story';
-import { badGateway } from './histories/wire';
+import { KeyOracle } from './histories/key-oracle';
+import { say, shown, story, storyOfBoth } from './histories/story';
+import { badGateway, type Request } from './histories/wire';
 
 storyOfBoth('a removed member gets no key from a device that has a join which the admin never saw', 1, async cast => {
   const { world, kind, a, ada, ben, club } = cast;
@@ -65,3 +67,52 @@ for (const type of ['closed', 'listed'])
     assert.ok(await deeds.join(ben, group));
     await judge(world);
   });
+
+storyOfBoth('an admin’s backdated add outlasts an earlier removal, but not the next one', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await deeds.remove(ada, club, cem.person);
+  await say(ben, club);
+  assert.ok(await addBackdated(ada, club, cem.person));
+  const { name } = await say(ben, club);
+  await endRound(world);
+  await deeds.remove(ada, club, cem.person);
+  await world.settle();
+  await say(ben, club);
+
+  const verdict = await judge(world);
+  assert.deepEqual([...verdict.keyExceptions.keys()], ['an admin’s add is concurrent with the removal']);
+  assert.ok(shown(verdict, cem, club).every(text => text === name || text === '?'));
+});
+
+storyOfBoth('a node that forges adds and ignores conditions gets a removed member no key', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await say(ben, club);
+  lieTo(ben, 'forges adds');
+  lieTo(ben, 'ignores conditions');
+  await deeds.remove(ada, club, cem.person);
+  await world.settle();
+  await say(ben, club);
+
+  assert.deepEqual((await judge(world)).keyExceptions, new Map());
+});
+
+story('the key oracle finds a grant and a text for the members before a removal', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const requests: Request[] = [];
+  ben.trap(/^POST \/groups\/\w+\/messages$/, Infinity, (request, pass) => (requests.push(request), pass()));
+  await say(ben, club);
+  await deeds.remove(ada, club, cem.person);
+  await world.settle();
+
+  const oracle = new KeyOracle(world);
+  await oracle.sample();
+  for (const request of requests) oracle.observe(request)();
+
+  assert.deepEqual(
+    (await oracle.verdict()).findings.map(({ what }) => what),
+    [
+      'it granted a key to Cem, whose removal it had',
+      `Cem, whose removal it had, decrypts its "t1" with a key from Ben's phone`,
+    ],
+  );
+});

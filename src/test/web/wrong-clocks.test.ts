@@ -4,7 +4,7 @@ import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
 import * as deeds from './histories/deeds';
 import { endRound, judge, judgeAfterRestart } from './histories/judge';
-import { type Cast, say, shown, storyOfBoth } from './histories/story';
+import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
 
 const CIRCUMSTANCES: Record<string, (cast: Cast) => Promise<unknown>> = {
   'has compared it with the node’s': ({ ben, club }) => say(ben, club),
@@ -52,3 +52,22 @@ storyOfBoth('without a node, a text is hidden on time and erased two hours later
   assert.deepEqual(await textsOfBen(), []);
   assert.deepEqual([...(await judge(world)).exceptions.keys()], ['it has disappeared']);
 });
+
+story(
+  'a removal reaches the other node although it follows an op from the future',
+  2,
+  async cast => {
+    const { world, a, ada, ben, cem, club } = cast;
+    await world.servers.setClockError(a, 60 * MINUTE);
+    await deeds.rename(ada, club);
+    assert.ok(club.titles[0]!.done);
+    await world.servers.setClockError(a, 0);
+    assert.ok(await deeds.remove(ada, club, cem.person));
+    await world.settle();
+
+    assert.ok(!(await deeds.enter(ben, club))!.members.includes(cem.person.address));
+    await say(ben, club);
+    await judge(world);
+  },
+  'Java',
+);

@@ -117,7 +117,8 @@ export const ACTIONS: Table<Chooser> = {
     6,
     asAdmin((device, room, members, dice) => {
       const person = dice.pick(device.world.colleagues.filter(one => one !== room.admin && !members.includes(one)));
-      return person && { action: 'add', device: device.name, chat: room.name, person: person.name };
+      const action = dice.oneIn(4) ? 'backdated add' : 'add';
+      return person && { action, device: device.name, chat: room.name, person: person.name };
     }),
   ],
   remove: [

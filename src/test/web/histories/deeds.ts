@@ -186,7 +186,7 @@ export async function rename(device: Device, room: Room): Promise<boolean> {
   return true;
 }
 
-function change(device: Device, room: Room, person: Person, isIn: boolean) {
+export function change(device: Device, room: Room, person: Person, isIn: boolean) {
   room.changes.push({ ...deedOf(device), person, isIn });
   return room.changes.at(-1)!;
 }

@@ -28,6 +28,8 @@ export class Device {
   readonly refused: (Shown & { readonly chat: string })[] = [];
   apps: App[] = [];
   isOnline = true;
+  /** Whether its program may rightly distrust an answer. */
+  wasLiedTo = false;
   /** How far its clock is ahead. */
   clockErrorMs = 0;
   /** It is killed when it begins so many more writes to its disk; 0 for never. */

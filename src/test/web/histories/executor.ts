@@ -3,6 +3,7 @@
  * so any subsequence of a history is a valid history.
  */
 import type { Node } from '../nodes.mjs';
+import { addBackdated, lieTo } from './adversaries';
 import { nameIn } from './app';
 import { SECOND } from './clock';
 import * as deeds from './deeds';
@@ -82,6 +83,15 @@ async function write(world: World, step: Step<'text' | 'file' | 'poll'>): Promis
   skipUnless(await deeds.write(writer(world, step), roomOf(world, step), options));
 }
 
+async function add(world: World, step: Step<'add' | 'backdated add'>): Promise<void> {
+  const person = named(world.colleagues, step.person);
+  const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
+  skipUnless(person !== room.admin && !members.includes(person));
+  if (step.action === 'add') return void (await deeds.add(device, room, person));
+  skipUnless(device.isRunning);
+  await addBackdated(device, room, person);
+}
+
 const tell = (device: Device, what: string) => device.world.tell(`${device.name} ${what}`, { device });
 
 const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void> | void } = {
@@ -126,12 +136,8 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     const { device, room } = await asAdmin(world, step, roomOf(world, step));
     skipUnless(await deeds.rename(device, room));
   },
-  async add(world, step) {
-    const person = named(world.colleagues, step.person);
-    const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
-    skipUnless(person !== room.admin && !members.includes(person));
-    await deeds.add(device, room, person);
-  },
+  add,
+  'backdated add': add,
   async remove(world, step) {
     const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
     skipUnless(members.length > 1);
@@ -208,6 +214,7 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     tell(device, `has a clock that is off by ${step.seconds} s`);
     device.setClockError(step.seconds * SECOND);
   },
+  'lying node': (world, step) => lieTo(runningDevice(world, step), step.lie),
   async restart(world, step) {
     const device = runningDevice(world, step);
     tell(device, 'is killed, and starts again at once');
@@ -239,6 +246,7 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
 
   backup: (world, step) => world.servers.backUp(nodeOf(world, step)),
   restore: (world, step) => world.servers.restore(nodeOf(world, step)),
+  'node clock': (world, step) => world.servers.setClockError(nodeOf(world, step), step.seconds * SECOND),
   split: (world, step) => world.servers.isolate(nodeOf(world, step)),
   async failover(world, step) {
     const node = nodeOf(world, step);

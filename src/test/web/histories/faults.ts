@@ -1,10 +1,12 @@
 /** Chooses what goes wrong in a random history. A fault lasts until another row ends it, or until the round ends. */
 import { type Choice, type Chooser, inChat } from './actions';
+import { type Lie, LIES } from './adversaries';
 import type { Device } from './device';
 import type { Dice, Table } from './dice';
 import type { Step } from './steps';
 
 const CLOCK_ERROR_SECONDS = [-24 * 3_600, -300, -15, 15, 300, 3_600];
+const NODE_CLOCK_ERROR_SECONDS = [-300, -4, 4, 300];
 
 /** Chooses a fault of a running device. */
 const ofDevice =
@@ -39,6 +41,10 @@ export const DEVICE_FAULTS: Table<Chooser> = {
     2,
     ofDevice(({ name }, dice) => ({ action: 'wrong clock', device: name, seconds: dice.pick(CLOCK_ERROR_SECONDS)! })),
   ],
+  'lying node': [
+    2,
+    ofDevice(({ name }, dice) => ({ action: 'lying node', device: name, lie: dice.pick(Object.keys(LIES) as Lie[])! })),
+  ],
   'two tabs': [
     3,
     ofDevice(({ name, kind, apps }) => {
@@ -66,6 +72,14 @@ const ofNode =
 export const NODE_FAULTS: Table<Chooser> = {
   backup: [1, ofNode('backup')],
   restore: [2, ofNode('restore')],
+  'node clock': [
+    2,
+    ({ servers }, dice) => {
+      const node = dice.pick(servers.nodes)!;
+      const seconds = servers.clockErrorOf(node) === 0 ? dice.pick(NODE_CLOCK_ERROR_SECONDS)! : 0;
+      return { action: 'node clock', node: node.name, seconds };
+    },
+  ],
 };
 
 export const NETWORK_FAULTS: Table<Chooser> = {

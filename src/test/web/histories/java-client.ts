@@ -62,13 +62,21 @@ export class JavaClient extends App {
     this.state = state ?? this.state;
     if (refused && !this.refusedEarlier.has(nameIn(refused))) device.refused.push(refused);
     if (notice) device.world.tell(`${device.name} ${notice}`, { device });
-    if (error) device.world.errors.push({ device, error });
+    if (error && !this.hasDetectedLie(error)) device.world.errors.push({ device, error });
     if (hasDied) device.kill();
+  }
+
+  private hasDetectedLie(exception: string): boolean {
+    return this.device.wasLiedTo && exception.startsWith('dev.parley.client.UntrustedAnswerException');
   }
 
   private ask<T>(command: string, details: object = {}): Promise<T> {
     return this.whileAlive(async () => {
-      const { result, refusal } = await this.device.world.jvm.ask(command, { ...details, client: this.id });
+      const { result, refusal } = await this.device.world.jvm
+        .ask(command, { ...details, client: this.id })
+        .catch(error => {
+          throw this.hasDetectedLie(String(error.cause)) ? new Refusal({ code: 'node_withholds' } as Problem) : error;
+        });
       if (refusal) throw new Refusal({ code: refusal } as Problem);
       return result as T;
     });

@@ -57,7 +57,8 @@ export class Jvm {
     const question = this.questions++;
     this.socket.write(`${JSON.stringify({ ...details, command, question })}\n`);
     const answer = await new Promise<Answer>(resolve => this.waiting.set(question, resolve));
-    if (answer.failure) throw new Error(`the Java client fails at "${command}": ${answer.failure}`);
+    if (answer.failure)
+      throw new Error(`the Java client fails at "${command}": ${answer.failure}`, { cause: answer.failure });
     return answer;
   }
 

@@ -15,7 +15,7 @@ import { Access, type KeyException } from './access';
 import type { Device } from './device';
 import type { Person, Room } from './record';
 import type { Finding } from './verdict';
-import type { Request } from './wire';
+import { jsonIn, type Request } from './wire';
 import type { World } from './world';
 
 /** The ops that a device has ever stored, by group. */
@@ -71,7 +71,7 @@ export class KeyOracle {
     if (!target) return () => undefined;
     const author = new Headers(init.headers).get('X-User')!;
     const chat_id = kind === 'groups' ? target : dialogId(author, target);
-    const wire: WireMessage = { text: '', ...JSON.parse(Buffer.from(init.body as string).toString()), chat_id, author };
+    const wire: WireMessage = { text: '', ...jsonIn(init), chat_id, author };
     const before = this.samplesOf(device).length - 1;
     return () => {
       if (wire.control && !this.posted.has(wire.control))

@@ -1,4 +1,4 @@
-/** The judge's own record of what people did, and of what the nodes have lost. All times are those of the nodes. */
+/** The judge's own record of what people did, and of what the nodes have lost. Times are those of the world's clock. */
 import type { Address, ChatId, Time } from 'model';
 import type { Node } from '../nodes.mjs';
 import type { Device } from './device';
@@ -38,6 +38,7 @@ export interface Deed extends Moment {
 export interface Change extends Deed {
   readonly person: Person;
   readonly isIn: boolean;
+  readonly isBackdated?: boolean;
 }
 
 /** A new value of something that has one value at a time: the words of a text, a person's reaction or vote, a title. */
@@ -90,6 +91,15 @@ export interface Room {
 /** `either`: the record allows both. */
 export type Standing = 'in' | 'out' | 'either';
 
+/** How a node has accepted a message. */
+interface Receipt {
+  readonly node: Node;
+  /** The message's timestamp, corrected for the error of the node's clock. */
+  readonly time: Time;
+  /** Whether the node has checked that the writer knew its ops. */
+  readonly hadConditions: boolean;
+}
+
 export class Chronicle {
   /** A round ends with a verdict. Then all nodes and devices know all that has happened. */
   round = 0;
@@ -97,16 +107,16 @@ export class Chronicle {
   readonly rooms: Room[] = [];
   readonly texts = new Map<string, Text>();
   readonly losses: Loss[] = [];
-  private readonly stampedBy = new Map<string, Node>();
+  private readonly receipts = new Map<string, Receipt>();
 
   /** Notes that a node has taken a message. */
-  stamped(author: Person, hlc: string, node: Node): void {
-    const key = `${author.name} ${BigInt(hlc) >> 16n}`;
-    if (!this.stampedBy.has(key)) this.stampedBy.set(key, node);
+  stamped(author: Person, stamp: Time, receipt: Receipt): void {
+    const key = `${author.name} ${stamp}`;
+    if (!this.receipts.has(key)) this.receipts.set(key, receipt);
   }
 
-  private nodeOf({ device }: Deed, stamp: Time): Node | undefined {
-    return this.stampedBy.get(`${device.person.name} ${stamp}`);
+  private receiptOf({ device }: Deed, stamp: Time): Partial<Receipt> {
+    return this.receipts.get(`${device.person.name} ${stamp}`) ?? {};
   }
 
   wasIn(room: Room, person: Person, round = this.round): boolean {
@@ -138,7 +148,7 @@ export class Chronicle {
     const removals = byAdmins.filter(one => !one.isIn && one.time < time && one.time > (room.linkSince ?? 0));
     const liftsOf = (removal: Change) => byAdmins.filter(one => room.isListed && one.isIn && one.time > removal.time);
     if (removals.some(removal => removal.done && liftsOf(removal).length === 0)) return 'yes';
-    return removals.every(removal => liftsOf(removal).some(add => add.done)) ? 'no' : 'maybe';
+    return removals.every(removal => liftsOf(removal).some(add => add.done && !add.isBackdated)) ? 'no' : 'maybe';
   }
 
   /** Whether a person must be in a chat when this round ends. Of changes at two nodes, either may win. */
@@ -164,7 +174,8 @@ export class Chronicle {
   private standingAt(room: Room, person: Person, deed: Deed, stamp: Time): Standing {
     const wasIn = this.wasIn(room, person, deed.round);
     const isShown = deed.shown.has(person.address);
-    const changes = this.changesOf(room, person, deed.round).filter(({ time }) => time <= stamp);
+    const { node, time = stamp, hadConditions } = this.receiptOf(deed, stamp);
+    const changes = this.changesOf(room, person, deed.round).filter(change => change.time <= time);
     const last = changes.at(-1);
     if (!last) {
       // A new device knows only what its node has.
@@ -173,7 +184,7 @@ export class Chronicle {
     }
     if (this.isRevoked(room, last) !== 'no') return 'either';
     const wasSeen = changes.length === 1 && last.time < deed.time && isShown === last.isIn && isShown !== wasIn;
-    if (!wasSeen && !this.wereAt(this.nodeOf(deed, stamp), changes, stamp)) return 'either';
+    if (!wasSeen && !(hadConditions && this.wereAt(node, changes, time))) return 'either';
     return last.isIn ? 'in' : 'out';
   }
 
@@ -181,9 +192,9 @@ export class Chronicle {
   mayBeLost(deed: Deed, nodes: readonly Node[], stamps: Iterable<Time> = []): boolean {
     const losses = this.losses.filter(({ time }) => time >= deed.time);
     const first = Math.min(...stamps);
-    const took = this.nodeOf(deed, first);
+    const { node: took, time = first } = this.receiptOf(deed, first);
     const atOnce = losses.some(
-      ({ node, since, round }) => round === deed.round && (took ?? node) === node && since.time <= first,
+      ({ node, since, round }) => round === deed.round && (took ?? node) === node && since.time <= time,
     );
     return atOnce || nodes.every(node => losses.some(loss => loss.node === node && loss.since.round <= deed.round));
   }

@@ -9,6 +9,7 @@ import type { World } from './world';
 
 /** Nodes leave the records of the last ten seconds to gossip. */
 const LIVE_EDGE_MS = 11 * SECOND;
+const OPS_DOMAIN = 1;
 
 export class Servers {
   readonly nodes: Node[];
@@ -18,6 +19,9 @@ export class Servers {
   readonly isolated = new Set<Node>();
   /** They reach nobody, so they might as well be off. */
   private readonly down = new Set<Node>();
+  private readonly clockErrors = new Map<Node, number>();
+  /** The latest time that a node's wrong clock has shown. */
+  private furthestTime = 0;
   private readonly backups = new Map<Node, { folder: string; since: Moment }>();
   /** For the files of the nodes and the devices. */
   readonly folder = mkdtempSync(join(directory, 'history-'));
@@ -55,6 +59,32 @@ export class Servers {
   /** Whether another node is reachable. */
   canSpare(node: Node): boolean {
     return this.nodes.some(other => other !== node && this.isReachable(other));
+  }
+
+  /** Returns how far a node's clock is ahead of the world's. */
+  clockErrorOf(node: Node): number {
+    return this.clockErrors.get(node) ?? 0;
+  }
+
+  moveClocks(aheadMs: number): Promise<unknown> {
+    return Promise.all(this.nodes.map(node => node.setClock(aheadMs + this.clockErrorOf(node))));
+  }
+
+  async setClockError(node: Node, ms: number): Promise<void> {
+    const previous = this.clockErrorOf(node);
+    if (ms === previous) return;
+    this.world.tell(`node ${node.name} has a clock that is off by ${ms / SECOND} s`);
+    this.clockErrors.set(node, ms);
+    await node.setClock(node.aheadMs - previous + ms);
+    this.furthestTime = Math.max(this.furthestTime, this.world.clock.now() + previous);
+  }
+
+  /** Skips past all timestamps from the future. The nodes must agree on the ops before that. */
+  async outlastWrongClocks(): Promise<void> {
+    const { clock } = this.world;
+    if (clock.now() >= this.furthestTime) return;
+    await this.world.rest();
+    await clock.skip(Math.max(0, this.furthestTime - clock.now()) + LIVE_EDGE_MS);
   }
 
   /** Cuts a node off from the other nodes. Its users still reach it. */
@@ -131,7 +161,11 @@ export class Servers {
     await until(async () => {
       const askAll = (command: string) => Promise.all(linked.map(node => node.ask(command)));
       if ((await askAll('upkeep')).some(tasks => tasks !== '0')) return false;
-      if (new Set(await askAll('digest')).size <= 1) return true;
+      // Nodes refuse records from the future, except for ops.
+      const hasFuture =
+        clock.now() < this.furthestTime + LIVE_EDGE_MS || linked.some(node => this.clockErrorOf(node) !== 0);
+      const digests = (await askAll('digest')).map(roots => (hasFuture ? roots.split(', ')[OPS_DOMAIN] : roots));
+      if (new Set(digests).size <= 1) return true;
       if (clock.now() - this.lastWrite < LIVE_EDGE_MS) await clock.skip(LIVE_EDGE_MS);
       // Each node deletes expired records by a timer of its own, which does not follow the skipped time.
       for (const command of ['confirm', 'expire']) await askAll(command);

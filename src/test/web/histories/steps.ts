@@ -36,6 +36,7 @@ export const ARGUMENTS = {
   timer: { device: name, chat: name },
   rename: { device: name, chat: name },
   add: { device: name, chat: name, person: name },
+  'backdated add': { device: name, chat: name, person: name },
   remove: { device: name, chat: name, person: name },
   leave: { device: name, chat: name },
   join: { device: name, chat: name },
@@ -54,6 +55,7 @@ export const ARGUMENTS = {
   'lost answers': { device: name, to: requests, count },
   'bad gateway': { device: name, count },
   'wrong clock': { device: name, seconds: integer },
+  'lying node': { device: name, lie: oneOf('ignores conditions', 'forges adds') },
   restart: { device: name },
   'open tab': { device: name },
   'close tab': { device: name },
@@ -62,6 +64,7 @@ export const ARGUMENTS = {
 
   backup: { node: name },
   restore: { node: name },
+  'node clock': { node: name, seconds: integer },
   split: { node: name },
   failover: { node: name },
   'lost disk': { node: name },

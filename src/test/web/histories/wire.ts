@@ -1,6 +1,7 @@
 /** The requests of a device. They cost a fraction of the CPU time that the `fetch` of Node.js takes. */
 import { Agent, type IncomingMessage, request as httpRequest } from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { timeOf } from 'engine/protocol/records';
 import type { App } from './app';
 
 export interface Request {
@@ -18,6 +19,8 @@ export type Filter = (request: Request, pass: () => Promise<Response>) => Promis
 export const WRITE = /^(PUT|DELETE|POST) (?!\/compare|\/records\/missing|\/identities|.*\/typing)/;
 export const MESSAGE = /^POST .*\/messages$/;
 
+export const jsonIn = ({ body }: RequestInit) => JSON.parse(Buffer.from(body as string).toString());
+
 export const loseAnswer: Filter = async (_, pass) => {
   await (await pass()).body?.cancel();
   throw new TypeError('fetch failed');
@@ -34,6 +37,7 @@ export async function send({ app, url, init, line }: Request): Promise<Response>
   const node = world.servers.at(url);
   const trace = (result: string) => world.trace(`${name} at ${node.name}: ${line}${new URL(url).search} ${result}`);
   const end = world.clock.begin();
+  const sent = world.clock.now();
   const mayBeStored = world.keys.observe({ app, url, init, line });
   try {
     const answer = await exchange(url, init);
@@ -47,7 +51,14 @@ export async function send({ app, url, init, line }: Request): Promise<Response>
     );
     if (head.status < 300) mayBeStored();
     if (isWrite && head.status < 300) world.servers.lastWrite = world.clock.now();
-    if (MESSAGE.test(line) && head.status < 300) world.record.stamped(person, JSON.parse(body.toString()).hlc, node);
+    if (MESSAGE.test(line) && head.status < 300) {
+      const { hlc, status } = JSON.parse(body.toString());
+      const time =
+        status === 'known'
+          ? timeOf(hlc)
+          : Math.max(sent, Math.min(timeOf(hlc) - world.servers.clockErrorOf(node), world.clock.now()));
+      world.record.stamped(person, timeOf(hlc), { node, time, hadConditions: 'if' in jsonIn(init) });
+    }
     return new Response(body.length > 0 ? (body as BodyInit) : null, head);
   } catch (cause) {
     trace(String(cause));

@@ -24,7 +24,7 @@ export class World {
   readonly keys = new KeyOracle(this);
   readonly servers: Servers;
   readonly jvm = new Jvm();
-  readonly clock = new Clock(this.jvm, aheadMs => Promise.all(this.servers.nodes.map(node => node.setClock(aheadMs))));
+  readonly clock = new Clock(this.jvm, aheadMs => this.servers.moveClocks(aheadMs));
   /** What stands between all devices and the nodes. Healing leaves it. */
   readonly filters: Filter[] = [];
   /** What devices have reported as their defects. */
@@ -82,8 +82,10 @@ export class World {
   /** Ends all faults. */
   async heal(): Promise<void> {
     this.tell('all faults end');
+    for (const node of this.servers.nodes) await this.servers.setClockError(node, 0);
     for (const node of this.servers.nodes) await this.servers.bringBack(node);
     for (const device of this.devices) await device.recover();
+    await this.servers.outlastWrongClocks();
   }
 
   /** Lets the devices and the nodes finish what they can do without a timer. */
