@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { effect } from '@preact/signals';
 import { hex } from 'engine/base/bytes';
+import { GROUPS_MS } from 'engine/features/succession/lock-out';
 import { sendOps } from 'engine/sync/op-sender';
 import { groupId } from 'engine/protocol/records';
 import type { Chat, Content, Parley, Replacement } from 'model';
@@ -417,23 +418,34 @@ test('after a lock-out the owner sees whom the thief has let in', async () => {
   );
 });
 
-test('a thief who has used up the quota does not stop the lock-out', async context => {
-  let group = 'none yet';
-  const proxy = await startProxy(node, ({ method, url }, answer) => {
-    if (method !== 'POST' || !url!.includes(`${group}/ops`)) return false;
-    answer.writeHead(429, { 'content-type': 'application/problem+json', 'retry-after': '1' });
-    return Boolean(answer.end(JSON.stringify({ code: 'rate_limited', reason: 'above_quota' })));
+for (const [fate, problem] of [
+  ['exceed the quota', { code: 'rate_limited', reason: 'above_quota' }],
+  ['exceed the daily allowance', { code: 'rate_limited' }],
+  ['get no answer', undefined],
+] as const)
+  test(`a group whose ops ${fate} does not stop the lock-out`, async context => {
+    let group = 'none yet';
+    let expire = (): void => undefined;
+    const proxy = await startProxy(node, ({ method, url }, answer) => {
+      if (method !== 'POST' || !url!.includes(`${group}/ops`)) return false;
+      if (problem) answer.writeHead(429, { 'retry-after': '60' }).end(JSON.stringify(problem));
+      else expire();
+      return true;
+    });
+    context.after(() => proxy.close());
+    const oda = await colleague('Oda', proxy.url);
+    const old = addressOf(oda);
+    group = await oda.groups.create('group', 'Hers', []);
+    context.mock.method(environmentOf(oda), 'after', (ms: number, run: () => void) => {
+      if (ms === GROUPS_MS) expire = run;
+      return env.after(ms, run);
+    });
+
+    await lockOut(oda);
+
+    assert.ok(!(await roster()).people.includes(old));
+    await closeTabs(oda);
   });
-  context.after(() => proxy.close());
-  const oda = await colleague('Oda', proxy.url);
-  const old = addressOf(oda);
-  group = await oda.groups.create('group', 'Hers', []);
-
-  await lockOut(oda);
-
-  assert.ok(!(await roster()).people.includes(old));
-  await closeTabs(oda);
-});
 
 test('a thief’s groups neither hold up the lock-out nor crowd out those of the owner', async context => {
   const written = new Set<string>();
@@ -445,7 +457,7 @@ test('a thief’s groups neither hold up the lock-out nor crowd out those of the
   const pia = await colleague('Pia', proxy.url);
   const own = await pia.groups.create('group', 'Hers', []);
   const [thief, target] = [await apiOf(pia, node), addressOf(pia)];
-  for (let i = 0; i < 60; i++) {
+  for (let i = 0; i < 6; i++) {
     const nonce = hex(random(16));
     const create = { op: 'create', target, role: 'admin', kind: 'group', nonce, title: 'Junk' } as const;
     await sendOps(thief, groupId(target, 'group', nonce), [create], []);
@@ -455,7 +467,7 @@ test('a thief’s groups neither hold up the lock-out nor crowd out those of the
 
   await lockOut(pia);
 
-  assert.equal(written.size, 51, 'fifty groups and the roster');
+  assert.equal(written.size, 4, 'three groups and the roster');
   await eventually(() => assert.equal(rowOf(pia, own)!.role, 'admin'));
   await closeTabs(pia);
 });

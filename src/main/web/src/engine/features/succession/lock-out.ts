@@ -4,8 +4,8 @@
  */
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
-import { type Environment, sleep } from '../../base/environment';
-import { reportIfUnexpected } from '../../base/errors';
+import { type Environment, sleep, within } from '../../base/environment';
+import { reportIfUnexpected, tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { MAX_HEADS, roleOf } from '../../protocol/group';
 import { compareHlc } from '../../protocol/records';
@@ -35,17 +35,13 @@ export { useNewKey };
 
 /** The thief stays in while the dialogs are fetched, so that gets little time. */
 const FETCH_MS = 10_000;
-/** A thief can make any number of groups. The rest is left behind once both of these are used up. */
-const GROUPS_MS = 120_000;
-const MIN_GROUPS = 50;
+/** The deadline for all groups together. A thief can create any number of them, and can make their ops fail. */
+export const GROUPS_MS = 30_000;
+const RETRY_MS = 1_000;
 const MAX_PAGES = 100;
 const ATTEMPTS = 4;
 
 const isRefused = (e: unknown): boolean => hasCode(e, 'not_invited');
-
-/** A thief can keep the key above its quota for ever. The node still takes the leave of the roster. */
-const mayPass = (e: unknown): boolean =>
-  isTemporary(e) && !(hasCode(e, 'rate_limited') && e.members['reason'] === 'above_quota');
 
 const planOf = async (session: Session) => (await session.store.db.get('account', 'me'))?.value.lockOut;
 
@@ -103,23 +99,21 @@ export function resume(parts: LockOutParts): Promise<void> {
 }
 
 function carryOut(parts: LockOutParts): Promise<void> {
-  const { store, api, self } = parts.session;
+  const { store, api, self, env } = parts.session;
   return store.tabs.exclusively('lock-out', async () => {
     const stored = await planOf(parts.session);
     if (!stored || stored.byLink || store.tables.account.at('me').peek()?.address !== self) return;
     const next = keySigner(await signingKey(unhex(stored.entropy)));
     try {
-      await fetchDialogs(parts);
-      await handOverAll(parts, next.address);
-      await persistently(parts.session.env, () => leaveRoster(parts, next));
+      await within(env, FETCH_MS, fetchDialogs(parts));
+      await within(env, GROUPS_MS, handOverAll(parts, next.address));
+      await persistently(env, () => leaveRoster(parts, next));
     } catch (e) {
       // The leave may have been stored although its answer was lost.
       if (!isRefused(e) && !hasCode(e, 'not_member')) throw e;
     }
     try {
-      await persistently(parts.session.env, () =>
-        api.signedBy(next).post('/network/successors', { predecessor: self }),
-      );
+      await persistently(env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
     } catch (e) {
       if (!isRefused(e)) throw e;
       // Somebody else was first. The new key is kept for an admin's link.
@@ -183,30 +177,33 @@ async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
     .map(id => chat.at(id).peek()!)
     .filter(({ role }) => role === 'admin')
     .sort((a, b) => compareHlc(a.joined ?? '0', b.joined ?? '0'));
-  const ids = new Set([...led.map(({ id }) => id), ...(await groupsOf(parts.session)).reverse()]);
-  const until = parts.session.env.monotonic() + GROUPS_MS;
-  for (const [done, id] of [...ids].entries()) {
-    if (done >= MIN_GROUPS && parts.session.env.monotonic() > until) return;
-    await persistently(parts.session.env, () => handOver(parts, id, next));
+  const { env } = parts.session;
+  const until = env.monotonic() + GROUPS_MS;
+  const listed = await groupsOf(parts.session).catch(tolerate(env, []));
+  const queue = [...new Set([...led.map(({ id }) => id), ...listed.reverse()])].map(id => ({ id, due: 0 }));
+  // A failed group is retried after all others. If it is left behind, its admins can still add the new key.
+  for (const { id, due } of queue) {
+    if (due > env.monotonic()) await sleep(env, due - env.monotonic());
+    if (env.monotonic() >= until) return;
+    await handOver(parts, id, next).catch(e => {
+      if (e instanceof DOMException || isRefused(e)) throw e;
+      reportIfUnexpected(env, e);
+      const retry = env.monotonic() + (e instanceof ApiError ? e.retryAfterMs : RETRY_MS);
+      if (isTemporary(e) && retry < until) queue.push({ id, due: retry });
+    });
   }
 }
 
 async function handOver({ session, groups }: LockOutParts, id: ChatId, next: Address): Promise<void> {
   const writer = new GroupWriter(session, groups);
-  try {
-    const state = groups.require(id, (await groups.refresh(id)).ops);
-    // Its node removes the old key. A leave would tell the new key not to return.
-    if (state.listed) return;
-    const isAdmin = state.admins.includes(session.self);
-    if (isAdmin && roleOf(state, next) !== 'admin')
-      await writer.change(id, ({ create: { kind } }) => [{ op: 'add', target: next, role: 'admin', kind }]);
-    await note(session, { [id]: isAdmin ? 'admin' : 'waiting' });
-    await writer.leave(id);
-  } catch (e) {
-    // One group must not keep the thief in the network. Its admins can still put the new key in.
-    if (e instanceof DOMException || mayPass(e) || isRefused(e)) throw e;
-    reportIfUnexpected(session.env, e);
-  }
+  const state = groups.require(id, (await groups.refresh(id)).ops);
+  // Its node removes the old key. A leave would tell the new key not to return.
+  if (state.listed) return;
+  const isAdmin = state.admins.includes(session.self);
+  if (isAdmin && roleOf(state, next) !== 'admin')
+    await writer.change(id, ({ create: { kind } }) => [{ op: 'add', target: next, role: 'admin', kind }]);
+  await note(session, { [id]: isAdmin ? 'admin' : 'waiting' });
+  await writer.leave(id);
 }
 
 async function note({ store }: Session, groups: LockOutPlan['groups']): Promise<void> {
