@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Audience } from 'engine/protocol/e2ee/audience';
 import { chooseKey, type HeldKey, mayGive } from 'engine/protocol/e2ee/key-rules';
+import { withKeys } from 'engine/sync/e2ee/key-store';
 import { vectors } from './vectors';
 
 const audience: Audience = {
@@ -60,3 +61,14 @@ for (const row of table.cases) {
     assert.equal(mayGive(held, row.noted ?? undefined, table.to, chat), row.may_give);
   });
 }
+
+test('attack: a member who writes with countless keys evicts only her own oldest ones', () => {
+  const used = (id: string, ...writers: string[]) => ({ id, key: '', used: 0, writers });
+  const honest = [used('own', 'ada'), used('common', 'eve', 'ben')];
+  const flood = Array.from({ length: 9_000 }, (_, i) => used(`${i}`, 'eve'));
+
+  const ids = withKeys(honest, flood).map(({ id }) => id);
+
+  assert.equal(ids.length, 8_192);
+  assert.deepEqual([ids[0], ids[1], ids.at(-1)], ['own', 'common', '8999']);
+});

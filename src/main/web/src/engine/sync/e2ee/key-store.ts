@@ -1,6 +1,7 @@
 /** The chat keys on this device. Every tab reads and writes them. */
 import type { Address, ChatId, Time } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
+import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
 import type { Audience } from '../../protocol/e2ee/audience';
 import { type ChatKey, keyId, parseKey, selfKey } from '../../protocol/e2ee/chat-key';
@@ -11,6 +12,8 @@ import type { Session } from '../session';
 
 /** How many keys of a chat are kept that have opened no message yet. Anybody can grant such keys. */
 const MAX_UNUSED_KEYS = 2_048;
+/** The limit for keys that have opened a message. Any member can use a new key for each message. */
+const MAX_USED_KEYS = 8_192;
 /** Somebody who replaces their public key no longer gets the keys that are older than this for having been a reader. */
 const REPAIRED_DAYS = 30;
 
@@ -36,8 +39,24 @@ export function withKeys(old: readonly StoredKey[], added: readonly StoredKey[])
       awaits: (key.awaits?.length ?? Infinity) < (known.awaits?.length ?? Infinity) ? key.awaits : known.awaits,
     });
   }
-  const dropped = new Set([...all.values()].filter(({ writers }) => !writers).slice(0, -MAX_UNUSED_KEYS));
-  return [...all.values()].filter(key => !dropped.has(key));
+  const keys = [...all.values()];
+  const unused = keys.filter(({ writers }) => !writers);
+  const dropped = new Set([...unused.slice(0, -MAX_UNUSED_KEYS), ...excessOf(keys.filter(({ writers }) => writers))]);
+  return keys.filter(key => !dropped.has(key));
+}
+
+/** The used keys to evict: the oldest of the writer with most keys. A key is charged to its writer with fewest. */
+function excessOf(used: readonly StoredKey[]): StoredKey[] {
+  if (used.length <= MAX_USED_KEYS) return [];
+  const counts = new Map<Address, number>();
+  for (const writer of used.flatMap(key => key.writers!)) counts.set(writer, (counts.get(writer) ?? 0) + 1);
+  const charged = new Map<Address, StoredKey[]>();
+  for (const key of used) {
+    const payer = key.writers!.reduce((a, b) => (counts.get(b)! < counts.get(a)! ? b : a));
+    append(charged, payer, key);
+  }
+  const longest = () => [...charged.values()].reduce((a, b) => (b.length > a.length ? b : a));
+  return Array.from({ length: used.length - MAX_USED_KEYS }, () => longest().shift()!);
 }
 
 export class KeyStore {
@@ -73,15 +92,21 @@ export class KeyStore {
     const { message_days: days } = await this.session.api.node();
     // `used` is up to a day behind, and nodes delete by whole days.
     const oldest = this.session.env.now() - (Math.max(keptDays(this.session.store), days || FOR_EVER_DAYS) + 2) * DAY;
-    let expired: StoredKey[] = [];
+    // A wrong clock must not cost any keys.
+    await this.merge(chat, keys, this.session.api.isClockWrong ? 0 : oldest);
+  }
+
+  /** Stores keys, and deletes the noted readers of those that are evicted or were last used before `oldest`. */
+  private async merge(chat: ChatId, keys: readonly StoredKey[], oldest = 0): Promise<void> {
+    let dropped: StoredKey[] = [];
     await this.tables.keys.change(chat, (old = []) => {
-      const all = withKeys(old, keys);
-      // A wrong clock must not cost any keys.
-      expired = this.session.api.isClockWrong ? [] : all.filter(({ used }) => used < oldest);
-      return all.filter(key => !expired.includes(key));
+      const kept = withKeys(old, keys).filter(({ used }) => used >= oldest);
+      const ids = new Set(kept.map(({ id }) => id));
+      dropped = old.filter(({ id }) => !ids.has(id));
+      return kept;
     });
-    if (expired.length > 0)
-      await this.tables.keyReaders.changeAll(new Map(expired.map(({ id }) => [readersId(chat, id), () => undefined])));
+    if (dropped.length > 0)
+      await this.tables.keyReaders.changeAll(new Map(dropped.map(({ id }) => [readersId(chat, id), () => undefined])));
   }
 
   async change(chat: ChatId, id: string, edit: (old: StoredKey) => StoredKey): Promise<void> {
@@ -96,7 +121,7 @@ export class KeyStore {
     const used = news.map(({ key: { id, bytes }, author, ts }) => {
       return { id, key: hex(bytes), used: Math.min(ts, now), writers: [author] };
     });
-    await this.tables.keys.change(chat, (old = []) => withKeys(old, used));
+    await this.merge(chat, used);
   }
 
   /** Notes the present readers beside those of these keys that fit. Each key must have opened or sealed a message. */
