@@ -51,6 +51,8 @@ public enum Refusal {
   TOO_FAST_ABOVE_QUOTA,
   /** The author has written as many ops as a private node takes in a day. */
   TOO_MANY_OPS,
+  /** The author has used up the daily allowance for identities, or that for read positions. */
+  TOO_MANY_UPDATES,
   /** The disk is too low for a file or a large message. */
   DISK_LOW,
   /** Only the reserve of the disk is free. */

@@ -15,6 +15,7 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.MemberOp;
@@ -29,9 +30,10 @@ import java.util.Map;
 import org.rocksdb.RocksDBException;
 
 /**
- * What a node refuses its own clients to save space: files and large messages above the quota or on
- * a low disk, too many small records above the quota, and too many ops in a day. Records from peers
- * are never checked, since all nodes must store the same. For the writer's thread.
+ * What a node refuses its own clients to save space and traffic: files and large messages above the
+ * quota or on a low disk, too many small records above the quota, and too many ops, identities or
+ * read positions in a day. Records from peers are never checked, since all nodes must store the
+ * same. For the writer's thread.
  */
 final class ClientLimits {
 
@@ -45,6 +47,12 @@ final class ClientLimits {
 
   /** The same for anybody's ops in the groups of a private node: about 9 000, or 900 pictures. */
   private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
+
+  /** The daily allowance for identities at a private node: 58 of the largest. */
+  private static final int MAX_IDENTITY_BYTES_A_DAY = 500_000;
+
+  /** The daily allowance for read positions at a private node: about 9 000. */
+  private static final int MAX_READ_BYTES_A_DAY = 5_000_000;
 
   /** How many listed groups a member who is no admin may ask for in a day. */
   private static final int MAX_LISTED_GROUPS_A_DAY = 3;
@@ -66,10 +74,16 @@ final class ClientLimits {
   private final RosterTracker roster;
   private final RosterRows rosterRows;
   private final FileRows files;
-  private final TokenBuckets<Address> allowances =
-      new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
-  private final TokenBuckets<OpAllowance> opAllowances =
-      new TokenBuckets<>(MAX_OP_BYTES_A_DAY / DAY_SECONDS, MAX_OP_BYTES_A_DAY, MAX_USERS);
+  private final TokenBuckets<Address> allowances = daily(MAX_BYTES_A_DAY);
+  private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_A_DAY);
+
+  /** A record that replaces another one costs no quota, but other devices download each version. */
+  private final Map<Domain, TokenBuckets<Address>> updateAllowances =
+      Map.of(
+          Domain.IDENTITY,
+          daily(MAX_IDENTITY_BYTES_A_DAY),
+          Domain.READS,
+          daily(MAX_READ_BYTES_A_DAY));
 
   /** A token is a second, so a full bucket is a day. */
   private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
@@ -88,6 +102,10 @@ final class ClientLimits {
     this.roster = roster;
     this.rosterRows = new RosterRows(database);
     this.files = new FileRows(database);
+  }
+
+  private static <K> TokenBuckets<K> daily(int bytes) {
+    return new TokenBuckets<>(bytes / DAY_SECONDS, bytes, MAX_USERS);
   }
 
   void setDiskLow(boolean isLow) {
@@ -142,6 +160,11 @@ final class ClientLimits {
       } else if (op.type() == OpType.REMOVE) {
         return null;
       }
+    }
+    TokenBuckets<Address> updates =
+        network.id() == null ? null : updateAllowances.get(record.domain());
+    if (updates != null && !updates.tryTake(record.author(), bytes, clock.nowMs())) {
+      return Refusal.TOO_MANY_UPDATES;
     }
     if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
       return null;

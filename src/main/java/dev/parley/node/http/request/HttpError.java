@@ -210,6 +210,13 @@ public final class HttpError extends RuntimeException {
       case TOO_MANY_OPS ->
           new HttpError(
               ErrorCode.RATE_LIMITED, null, "you have changed groups too often today: wait", 60);
+      case TOO_MANY_UPDATES ->
+          new HttpError(
+                  ErrorCode.RATE_LIMITED,
+                  null,
+                  "you have updated your profile or read positions too often today",
+                  60)
+              .withReason("daily_limit");
       case DISK_LOW ->
           because(
               ErrorCode.DISK_LOW,

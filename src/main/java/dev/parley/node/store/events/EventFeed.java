@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -260,9 +261,10 @@ final class EventFeed {
     if (isIdentity) {
       candidates = union(union(candidates, fellows), partners(event.record().author()));
     }
+    Predicate<Subscriber> isRecipient = reads.recipients(event, arrival);
     Map<Role, List<Subscriber>> told = new HashMap<>();
     for (Subscriber subscriber : candidates) {
-      if (fellows.contains(subscriber) || reads.concerns(event, arrival, subscriber)) {
+      if (fellows.contains(subscriber) || isRecipient.test(subscriber)) {
         Role role = reads.roleOf(event, subscriber);
         if (subscriber.isFirstDelivery(event, role)) {
           told.computeIfAbsent(role, absent -> new ArrayList<>()).add(subscriber);

@@ -30,6 +30,7 @@ import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.rocksdb.RocksIterator;
 
 /** Builds the event for an arrival from the stored record. */
@@ -90,15 +91,23 @@ final class EventReads {
     Event event = event(arrival);
     boolean isOfFellow =
         event != null && event.record() instanceof Identity it && fellows.contains(it.author());
-    if (event == null || !isOfFellow && !concerns(event, arrival, subscriber)) {
+    if (event == null || !isOfFellow && !recipients(event, arrival).test(subscriber)) {
       return null;
     }
     Role role = roleOf(event, subscriber);
     return subscriber.isFirstDelivery(event, role) ? withRole(event, role) : null;
   }
 
-  /** Whether the event really concerns a subscriber who was found by a tag of the arrival. */
-  boolean concerns(Event event, Arrival arrival, Subscriber subscriber) {
+  /** Selects the recipients of an event among the subscribers found by the tags of its arrival. */
+  Predicate<Subscriber> recipients(Event event, Arrival arrival) {
+    if (event.record() instanceof Identity identity
+        && roster.standing(identity.author()) == Standing.WAITING) {
+      return subscriber -> roster.standing(subscriber.user()) == Standing.ADMIN;
+    }
+    return subscriber -> concerns(event, arrival, subscriber);
+  }
+
+  private boolean concerns(Event event, Arrival arrival, Subscriber subscriber) {
     Address user = subscriber.user();
     SignedRecord record = event.record();
     return switch (record.domain()) {

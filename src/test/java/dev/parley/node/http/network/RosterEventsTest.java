@@ -8,6 +8,8 @@ import dev.parley.node.store.Records;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,6 +42,29 @@ class RosterEventsTest {
         assertThat(next(live, 4)).isEqualTo(expected);
         try (TestStream resumed = TestStream.open(ada, before)) {
           assertThat(next(resumed, 4)).isEqualTo(expected);
+        }
+      }
+    }
+  }
+
+  @Test
+  void only_admins_are_told_of_the_identity_of_a_waiting_key(@TempDir Path directory) {
+    try (PrivateNode network = new PrivateNode(directory)) {
+      TestUser ben = network.member();
+      TestUser waiting = network.stranger();
+      PrivateNode.join(waiting, network.link(Terms.NONE.with(Term.APPROVAL)));
+      try (TestStream ofMember = TestStream.open(ben, null);
+          TestStream ofAdmin = TestStream.open(network.admin, null)) {
+        String before = ofMember.next().id();
+        ofAdmin.next();
+
+        waiting.now().publish(new byte[] {1});
+        network.admin.now().send(ben.address(), "hi");
+
+        assertThat(next(ofAdmin, 1)).containsExactly("identity " + waiting.address());
+        assertThat(next(ofMember, 1)).containsExactly("message null");
+        try (TestStream resumed = TestStream.open(ben, before)) {
+          assertThat(next(resumed, 1)).containsExactly("message null");
         }
       }
     }

@@ -1,0 +1,83 @@
+package dev.parley.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.store.group.ScriptedGroup;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Terms;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A replaced record takes no further disk space, but other devices download every version. */
+class ReplacementFloodAttackTest {
+
+  private final Address mallory = Records.user(2);
+  private final Address ben = Records.user(3);
+  private TestStore store;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    MemberOp create = Records.create(ben, 1, ChatKind.NETWORK, "Club", Records.NOW);
+    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), Records.NOW);
+    ScriptedGroup roster = new ScriptedGroup(store, create);
+    roster.accepted(roster.add(ben, mallory, Role.MEMBER, Terms.NONE));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void a_key_publishes_half_a_megabyte_of_identities_a_day() {
+    assertThat(countAccepted(100, () -> identity(mallory))).isBetween(55L, 60L);
+
+    assertThat(store.local(identity(ben)).refusal()).isNull();
+    assertThat(store.local(readMark()).refusal()).isNull();
+    assertThat(store.replica(identity(mallory).stamped(Hlc.of(store.nowMs, 0))).refusal()).isNull();
+    store.nowMs += Hlc.DAY_MS;
+    assertThat(countAccepted(100, () -> identity(mallory))).isBetween(50L, 60L);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_key_publishes_five_megabytes_of_read_positions_a_day() {
+    assertThat(countAccepted(11_000, this::readMark)).isBetween(9_000L, 10_000L);
+
+    assertThat(store.local(identity(mallory)).refusal()).isNull();
+  }
+
+  private long countAccepted(int attempts, Supplier<SignedRecord> records) {
+    return Stream.generate(records)
+        .limit(attempts)
+        .filter(record -> store.local(record).refusal() == null)
+        .count();
+  }
+
+  private Identity identity(Address author) {
+    return Identity.of(
+        Bytes.of(new byte[Limits.BLOB_BYTES]), Records.signed(author, ++store.nowMs));
+  }
+
+  private ReadMark readMark() {
+    return ReadMark.of(
+        Ids.dmChat(mallory, ben), Hlc.of(store.nowMs, 0), Records.signed(mallory, ++store.nowMs));
+  }
+}
