@@ -3,7 +3,10 @@ package dev.parley.node.bus;
 import java.util.List;
 import java.util.Locale;
 
-/** What a key is in the roster. If it has several roles, the first one in this order applies. */
+/**
+ * What a key is in the roster. If it has several roles, the first one in this order applies, except
+ * that a node never waits.
+ */
 public enum Standing {
   ADMIN,
   MEMBER,

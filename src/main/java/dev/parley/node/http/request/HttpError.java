@@ -182,7 +182,8 @@ public final class HttpError extends RuntimeException {
       case KEY_IN_USE ->
           because(
               ErrorCode.EXISTS,
-              "a successor must be a new key, and a key must be removed before it is replaced");
+              "the key is in use: a person, a link, a node and a successor each need a new key,"
+                  + " and a key must be removed before it is replaced");
       case KEY_RETIRED -> invalid("target", "has named a successor, and is locked out for good");
       case SUCCESSOR_TOO_SOON ->
           because(

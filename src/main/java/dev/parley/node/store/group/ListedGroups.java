@@ -106,7 +106,7 @@ public final class ListedGroups {
   public ListedGroup.Upkeep upkeep(Query.UpkeepOf asked) {
     List<Task> tasks = new ArrayList<>();
     Set<Hash> later = new LinkedHashSet<>();
-    if (roster.standing(asked.node()) != Standing.NODE) {
+    if (!roster.isNode(asked.node())) {
       return new ListedGroup.Upkeep(tasks, List.of());
     }
     Map<Address, Person> people = new HashMap<>();

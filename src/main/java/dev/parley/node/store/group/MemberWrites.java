@@ -176,6 +176,12 @@ public final class MemberWrites {
       Refusal refusal = new SuccessorPermissions(groups, rosterRows).check(op);
       outcome = refusal == null ? null : Outcome.refused(op.id(), refusal);
     }
+    if (outcome == null
+        && chat.equals(rosterRows.id())
+        && op.type() == OpType.ADD
+        && rosterRows.isSecondRole(op.target(), op.role())) {
+      outcome = Outcome.refused(op.id(), Refusal.KEY_IN_USE);
+    }
     if (frozen.containsKey(chat)
         && !mayThaw(chat, op)
         && (outcome == null || outcome.refusal() != groups.notMember(chat, op.author()))) {

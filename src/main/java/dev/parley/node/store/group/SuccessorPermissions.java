@@ -1,7 +1,6 @@
 package dev.parley.node.store.group;
 
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.RetiredKeys;
@@ -70,7 +69,7 @@ final class SuccessorPermissions {
   }
 
   private boolean isNew(Address key) {
-    return !wasMember(key) && roster.standing(key) != Standing.NODE && !retired.contains(key);
+    return !rows.hasAdd(chat, key) && !retired.contains(key);
   }
 
   private boolean wasMember(Address key) {

@@ -191,14 +191,30 @@ public final class RosterRows {
       if (role == Role.ADMIN) {
         return Standing.ADMIN;
       }
-      return lacksApproval(key) ? Standing.WAITING : Standing.MEMBER;
+      if (!lacksApproval(key)) {
+        return Standing.MEMBER;
+      }
+      // The key of a link with approval is public, so anybody can sign a join for a node's address.
+      return isNode(key) ? Standing.NODE : Standing.WAITING;
     }
     if (!groups.hasAdd(id, key)) {
       return Standing.STRANGER;
     }
-    return groups.ids(GroupKeys.of(id, GroupKeys.NODE, key)).findAny().isPresent()
-        ? Standing.NODE
-        : Standing.FORMER;
+    return isNode(key) ? Standing.NODE : Standing.FORMER;
+  }
+
+  /** Whether a key is a node now, even if a replicated op has also made it a person. */
+  public boolean isNode(Address key) {
+    return id != null && groups.ids(GroupKeys.of(id, GroupKeys.NODE, key)).findAny().isPresent();
+  }
+
+  /** Whether an add would give a second role to the key of a person, a link or a node. */
+  public boolean isSecondRole(Address key, Role role) {
+    boolean hadRole =
+        role.isLimited()
+            ? groups.limited(id, key).anyMatch(add -> add.role() == role)
+            : !groups.member(id, key).equals(MemberRow.STRANGER);
+    return !hadRole && groups.hasAdd(id, key);
   }
 
   /** Whether a key has the standing of a former member, but has never been a person. */

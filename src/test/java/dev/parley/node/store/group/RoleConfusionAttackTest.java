@@ -1,0 +1,86 @@
+package dev.parley.node.store.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.store.Records;
+import dev.parley.node.store.TestStore;
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A key of the roster is a person, a link or a node, and never two of these. */
+class RoleConfusionAttackTest {
+
+  private final Address ada = Records.user(1);
+  private final Address mallory = Records.user(2);
+  private final Address node = Records.user(3);
+  private TestStore store;
+  private ScriptedGroup roster;
+  private MemberOp poster;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    MemberOp create = Records.create(ada, 1, ChatKind.NETWORK, "Club", Records.NOW);
+    store = new TestStore(StoreOptions.at(directory).withNetwork(create.chat()), Records.NOW);
+    roster = new ScriptedGroup(store, create);
+    roster.accepted(roster.add(ada, mallory, Role.MEMBER, Terms.NONE));
+    roster.accepted(roster.add(ada, node, Role.NODE, Terms.NONE));
+    poster = link(4, Terms.NONE.with(Term.APPROVAL));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void the_key_of_a_link_cannot_be_a_successor() {
+    Terms terms = Terms.NONE.with(Term.SUCCESSOR, poster.target());
+
+    assertRefused(roster.op(mallory, OpType.REMOVE, mallory, Role.MEMBER, terms, roster.heads()));
+  }
+
+  @Test
+  void neither_a_link_nor_an_admin_gives_a_key_a_second_role() {
+    assertRefused(roster.join(poster, node));
+    assertRefused(roster.join(link(5, Terms.NONE), poster.target()));
+    assertRefused(
+        roster.join(link(6, Terms.NONE.with(Term.FOR_NODES)), mallory, Role.NODE, Terms.NONE));
+    assertRefused(roster.add(ada, node, Role.ADMIN, Terms.NONE));
+    assertRefused(roster.add(ada, mallory, Role.INVITATION, Terms.NONE));
+  }
+
+  @Test
+  void a_replicated_second_role_takes_nothing_from_a_node_or_a_person() {
+    roster.replica(roster.join(poster, node));
+    roster.replica(
+        roster.join(link(6, Terms.NONE.with(Term.FOR_NODES)), mallory, Role.NODE, Terms.NONE));
+
+    RosterRows rows = new RosterRows(store.database);
+    assertThat(rows.standing(node)).isEqualTo(Standing.NODE);
+    assertThat(rows.waiting()).isEmpty();
+    assertThat(rows.standing(mallory)).isEqualTo(Standing.MEMBER);
+    roster.accepted(roster.add(ada, mallory, Role.ADMIN, Terms.NONE));
+  }
+
+  private MemberOp link(int key, Terms terms) {
+    return roster.accepted(roster.add(ada, Records.user(key), Role.INVITATION, terms));
+  }
+
+  private void assertRefused(MemberOp op) {
+    assertThat(store.local(op).refusal()).isEqualTo(Refusal.KEY_IN_USE);
+  }
+}
