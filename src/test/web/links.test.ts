@@ -269,3 +269,25 @@ test('a lying node cannot lead a link into another group, or to another person',
   assert.deepEqual([...new Set(node.paths.map(path => path.split('?')[0]!))].sort(), ['/invitation', '/node']);
   assert.ok(!node.paths.join().includes(codeOf(real.link)));
 });
+
+for (const field of ['heads', 'own_adds', 'unseen'])
+  test(`attack: a forged id in ${field} is not signed`, async context => {
+    const forged = 'f'.repeat(64);
+    const posted: string[] = [];
+    let listing: object | undefined;
+    const proxy = await startProxy(localNode, async (request, response) => {
+      if (listing && request.url!.includes('/invitations')) return Boolean(response.end(JSON.stringify(listing)));
+      if (!listing || !request.url!.endsWith('/ops')) return false;
+      posted.push((await request.toArray()).join(''));
+      return Boolean(response.writeHead(409).end(JSON.stringify({ code: 'stale_prev', [field]: [forged] })));
+    });
+    context.after(() => proxy.close());
+    const ada = await person('Ada', proxy.url);
+    const { id, link } = await groupWithLink(ada);
+    listing = { ...(await (await apiOf(ada, localNode)).get<object>(`/groups/${id}/invitations`)), [field]: [forged] };
+
+    const refusal = await ada.links.revoke(link, { throwOut: field === 'own_adds' }).catch(e => e);
+
+    assert.ok(!posted.join().includes(forged));
+    assert.equal(refusal.problem.code, 'node_withholds');
+  });

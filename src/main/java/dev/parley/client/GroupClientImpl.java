@@ -51,7 +51,7 @@ public final class GroupClientImpl implements GroupClient {
   private static final int MAX_LISTING_NODES = 15;
 
   /** More ops than an honest group has; a hostile node could send pages forever. */
-  private static final int MAX_OPS = 500_000;
+  static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
   private final OpSender sender;
@@ -121,7 +121,10 @@ public final class GroupClientImpl implements GroupClient {
     /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
     Future<History> read(Hash chat);
 
-    /** Keeps ops of the user in one group, unless the device lacks the op that created it. */
+    /** The kept ops of a group. It asks no node. */
+    Future<List<MemberOp>> known(Hash chat);
+
+    /** Keeps verified ops of one group, unless the device lacks the op that created it. */
     Future<Void> keep(List<MemberOp> ops);
 
     /** Is told that the user has added somebody, or has joined. It never fails. */

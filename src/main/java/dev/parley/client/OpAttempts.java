@@ -40,6 +40,11 @@ public final class OpAttempts<T> {
 
     Future<Heads> heads();
 
+    /** Fails unless the ids from a refusal may be signed. A node trusts its own store. */
+    default Future<?> verify(List<Hash> ids) {
+      return Future.succeededFuture();
+    }
+
     Future<MemberOp> sign(ChatKind kind, Collection<Hash> prev, Change change);
 
     Future<T> store(MemberOp op);
@@ -106,7 +111,7 @@ public final class OpAttempts<T> {
     }
     budget.accept(more.size());
     unseen.addAll(more);
-    return attempt();
+    return target.verify(more).compose(verified -> attempt());
   }
 
   /** The ids for the op. Those that don't fit are first named by a chain of configures. */

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Signs and sends the ops of one user, in groups and in the roster. An op names the heads that the
- * node knows; {@link OpAttempts} signs it again if the node refuses it as stale.
+ * node knows, once they are verified; {@link OpAttempts} signs it again if the node refuses it as
+ * stale.
  */
 public final class OpSender {
 
@@ -39,6 +40,7 @@ public final class OpSender {
   private static final int LARGE_OPS_A_REQUEST = 25;
 
   private final SignedRequests requests;
+  private final OpVerifier verifier;
   private final Function<Hash, Future<MemberPage>> heads;
 
   /** Null if the device keeps no ops. */
@@ -56,6 +58,7 @@ public final class OpSender {
       OpStore store,
       JoinBudget budget) {
     this.requests = requests;
+    this.verifier = new OpVerifier(requests, store);
     this.heads = heads;
     this.store = store;
     this.budget = budget;
@@ -81,17 +84,15 @@ public final class OpSender {
 
   /** Makes changes that take nothing back, in order. The receipt is that of the first. */
   public Future<Receipt> sendAll(Hash chat, List<Change> changes) {
-    return heads
-        .apply(chat)
-        .compose(group -> chain(chat, group.kind(), named(group, List.of()), changes))
+    return verifiedHeads(chat, List.of())
+        .compose(group -> chain(chat, group.kind(), group.ids(), changes))
         .compose(ops -> postAll(ops, LARGE_OPS_A_REQUEST));
   }
 
   /** Makes a change after the heads alone. It voids the joins that no admin's op has named. */
   public Future<Receipt> sendVoiding(Hash chat, Change change) {
-    return heads
-        .apply(chat)
-        .compose(group -> sign(chat, group.kind(), named(group, List.of()), change))
+    return verifiedHeads(chat, List.of())
+        .compose(group -> sign(chat, group.kind(), group.ids(), change))
         .compose(op -> post(op, true));
   }
 
@@ -102,7 +103,10 @@ public final class OpSender {
    */
   public Future<Receipt> sendAfter(
       Hash chat, ChatKind kind, List<Hash> prev, Change change, boolean undo) {
-    return sign(chat, kind, prev, change).compose(op -> post(op, undo));
+    return verifier
+        .verify(chat, prev)
+        .compose(ids -> sign(chat, kind, ids, change))
+        .compose(op -> post(op, undo));
   }
 
   /** Sends a create, and then changes. The receipt is that of the create. */
@@ -149,6 +153,16 @@ public final class OpSender {
                     : Future.failedFuture(failure));
   }
 
+  private Future<OpAttempts.Heads> verifiedHeads(Hash chat, List<Hash> ownAdds) {
+    return heads
+        .apply(chat)
+        .compose(
+            page ->
+                verifier
+                    .verify(chat, named(page, ownAdds))
+                    .map(ids -> new OpAttempts.Heads(page.kind(), ids)));
+  }
+
   /** The heads, the user's adds and the user's newest op, as far as one op can name them. */
   private List<Hash> named(MemberPage group, List<Hash> ownAdds) {
     return Stream.of(
@@ -171,7 +185,12 @@ public final class OpSender {
 
     @Override
     public Future<OpAttempts.Heads> heads() {
-      return heads.apply(chat).map(page -> new OpAttempts.Heads(page.kind(), named(page, ownAdds)));
+      return verifiedHeads(chat, ownAdds);
+    }
+
+    @Override
+    public Future<?> verify(List<Hash> ids) {
+      return verifier.verify(chat, ids);
     }
 
     @Override
@@ -257,6 +276,7 @@ public final class OpSender {
               return undo ? body.put("undo", true) : body;
             },
             json -> new Posted(AnswerReader.opReceipt(json, ops), AnswerReader.stamped(json, ops)))
+        .onSuccess(posted -> ops.forEach(verifier::trust))
         .onSuccess(first -> newest.put(last.chat(), last.key()))
         .compose(posted -> keep(posted.ops).map(posted.receipt));
   }

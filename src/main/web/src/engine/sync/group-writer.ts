@@ -4,7 +4,7 @@ import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/
 import { type TermValues, writeTerms } from '../protocol/terms';
 import type { Groups } from './groups';
 import { hasCode } from './node/api';
-import { type Change, sendOps } from './op-sender';
+import { type Change, sendOps, storedOps } from './op-sender';
 import type { Session } from './session';
 
 export class GroupWriter {
@@ -91,8 +91,9 @@ export class GroupWriter {
 
   /** Sends a chain of ops that is after all of `seen`, and updates the group's ops on this device. */
   async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
+    const known = await storedOps(this.session, chat);
     // The device keeps them at once, so it can hand them back even if their events never come.
-    await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { undo }));
+    await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { known, undo }));
     await this.groups.refresh(chat).catch(e => {
       // A user who has just left may not read the ops any more.
       if (!hasCode(e, 'not_member')) throw e;

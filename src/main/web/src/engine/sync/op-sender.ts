@@ -1,11 +1,13 @@
-/** Signs ops of a group or of the roster, and sends them until the node has answered. It needs none of the chat's ops. */
+/** Signs ops of a group or of the roster, and sends them until the node has answered. */
 import type { ChatId } from '../../model';
 import { sleep } from '../base/environment';
-import { MAX_HEADS } from '../protocol/group';
+import { MAX_HEADS, type Op } from '../protocol/group';
 import { opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
 import { isHash, isHlc, type WireOp } from '../protocol/wire';
 import { type Api, ApiError, hasCode, type OpResult, Unreachable } from './node/api';
+import { OpVerifier } from './op-verifier';
+import type { Session } from './session';
 
 const ATTEMPTS = 4;
 const PAUSE_MS = 1_000;
@@ -21,6 +23,8 @@ export type Change = Omit<OpFields, 'prev'>;
 export type SignedOp = OpFields & Signature & { readonly ts: number };
 
 export interface SendOptions {
+  /** The chat's ops on this device. Any other op is downloaded and verified before it is named. */
+  readonly known?: readonly Op[];
   /** The ops are meant to make void what they don't name. */
   readonly undo?: boolean;
   /** Called before `count` more ops of links and nodes are named. It rejects to prevent that. */
@@ -38,6 +42,9 @@ interface Signing {
   readonly signed: SignedOp;
 }
 
+export const storedOps = async ({ store }: Session, chat: ChatId): Promise<readonly Op[]> =>
+  (await store.tables.group.read(chat))?.ops ?? [];
+
 export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<Signing> {
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
@@ -50,15 +57,17 @@ export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<Sign
  * Sends a chain of ops that is after all of `seen`: each op names the one before. If the node answers that an op lacks
  * ops of links or nodes, that op names them too and is sent again.
  * @param seen the heads first, since only the first op of a chain can name them
- * @returns the ops that the node has taken, as it would list them
+ * @returns the ops that the node has taken, as it would list them, after their ancestors that were not `known`
  */
 export async function sendOps(
   api: Api,
   chat: ChatId,
   changes: readonly Change[],
   seen: readonly string[],
-  { undo, beforeNaming }: SendOptions = {},
+  { known = [], undo, beforeNaming }: SendOptions = {},
 ): Promise<WireOp[]> {
+  const verifier = new OpVerifier(api, chat, known);
+  if (changes.length > 0) await verifier.verify(seen);
   const sent: WireOp[] = [];
   let names = [...new Set(seen)];
   let left = changes;
@@ -91,12 +100,13 @@ export async function sendOps(
     const unseen = unseenIn(refusal).filter(id => !named.has(id));
     if (unseen.length === 0 || named.size + unseen.length > MAX_NAMED || ++rounds > MAX_ROUNDS) throw refusal;
     await beforeNaming?.(unseen.length);
+    await verifier.verify(unseen);
     unseen.forEach(id => named.add(id));
     names = [...new Set([...names, ...unseen])];
     // The next changes may be refused too, and would be signed again each time.
     batch = 1;
   }
-  return sent;
+  return [...verifier.downloaded, ...sent];
 }
 
 /** Signs the ops of one request. If one op cannot name all of `names`, configures without terms come first. */

@@ -58,6 +58,11 @@ final class VerifiedGroups {
     }
 
     @Override
+    public Future<List<MemberOp>> known(Hash chat) {
+      return client.procedures().spawn(() -> VerifiedGroups.this.known(chat).ops());
+    }
+
+    @Override
     public Future<Void> keep(List<MemberOp> ops) {
       return client.procedures().start(() -> add(ops));
     }

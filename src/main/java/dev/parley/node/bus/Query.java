@@ -17,6 +17,7 @@ public sealed interface Query
         Query.ShouldNotify,
         Query.Members,
         Query.GroupOps,
+        Query.Ancestors,
         Query.Invitations,
         Query.InvitationOf,
         Query.ListedGroups,
@@ -88,6 +89,12 @@ public sealed interface Query
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
   record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
+
+  /**
+   * The listed ops with these ids and then their ancestors, nearest first, answered by {@link
+   * GroupOpsPage}. Only members may ask.
+   */
+  record Ancestors(Address reader, Hash chat, int limit, List<Hash> ids) implements Query {}
 
   /**
    * The invitations of a group that have no end, by address, answered by {@link Invitation.Page}.

@@ -81,6 +81,10 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<GroupOpsPage> ancestors(Query.Ancestors query) {
+    return ask(query);
+  }
+
   public Future<Invitation.Page> invitations(Query.Invitations query) {
     return ask(query);
   }

@@ -44,13 +44,17 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -146,6 +150,8 @@ public final class StoreReads {
       return members(asked);
     } else if (query instanceof Query.GroupOps asked) {
       return ops(asked);
+    } else if (query instanceof Query.Ancestors asked) {
+      return ancestors(asked);
     } else if (query instanceof Query.Invitations asked) {
       return invitations.page(asked);
     } else if (query instanceof Query.InvitationOf asked) {
@@ -357,5 +363,24 @@ public final class StoreReads {
       }
     }
     return new GroupOpsPage(group.heads(), page, opCursors.atEnd(chat, last, asked.after()), false);
+  }
+
+  private GroupOpsPage ancestors(Query.Ancestors asked) {
+    Hash chat = asked.chat();
+    GroupRow group = groups.requireMember(chat, asked.reader());
+    List<MemberOp> page = new ArrayList<>();
+    Set<Hash> reached = new LinkedHashSet<>(asked.ids());
+    Deque<Hash> queue = new ArrayDeque<>(reached);
+    int termsBytes = 0;
+    while (!queue.isEmpty() && page.size() < asked.limit() && termsBytes < MAX_TERMS_BYTES_A_PAGE) {
+      Hash id = queue.remove();
+      MemberOp op = groups.place(chat, id) == null ? null : groups.op(chat, id);
+      if (op != null) {
+        page.add(op);
+        termsBytes += op.contentBytes();
+        op.prev().stream().filter(reached::add).forEach(queue::add);
+      }
+    }
+    return new GroupOpsPage(group.heads(), page, opCursors.after(0, null), false);
   }
 }

@@ -23,7 +23,7 @@ import { listedPerson, type NetworkState } from '../../sync/network';
 import { ApiError, hasCode } from '../../sync/node/api';
 import { conversationPages } from '../../sync/node/conversations';
 import { isTemporary } from '../../sync/node/problems';
-import { sendOps } from '../../sync/op-sender';
+import { sendOps, storedOps } from '../../sync/op-sender';
 import { namedBy } from '../../sync/roster';
 import type { Session } from '../../sync/session';
 import { newEntropy, signingKey } from '../keys/words';
@@ -229,6 +229,7 @@ async function leaveRoster(parts: LockOutParts, next: Signer): Promise<void> {
     id,
     [{ op: 'remove', target: session.self, role: 'member', kind: 'network', terms }],
     names,
+    { known: await storedOps(session, id) },
   );
 }
 

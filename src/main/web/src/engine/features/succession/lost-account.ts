@@ -46,6 +46,6 @@ export async function undoLost(parts: LostAccountParts, key: Address, since: Tim
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
     const { ops } = await groups.fetchRoster(id);
     const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since, session.env.now());
-    if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { undo: true });
+    if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { known: ops, undo: true });
   }
 }

@@ -36,6 +36,8 @@ public final class LyingNode implements AutoCloseable {
 
   private final Map<String, JsonObject> invented = new ConcurrentHashMap<>();
 
+  private final Map<String, JsonObject> conflicts = new ConcurrentHashMap<>();
+
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -79,6 +81,11 @@ public final class LyingNode implements AutoCloseable {
     failing.add(path);
   }
 
+  /** Answers the next POST to a path with 409 and this problem. */
+  public void refuseOnce(String path, JsonObject problem) {
+    conflicts.put(path, problem);
+  }
+
   /** The paths of the requests so far; a test may clear the list. */
   public List<String> requests() {
     return requests;
@@ -94,6 +101,10 @@ public final class LyingNode implements AutoCloseable {
 
   private void pass(HttpServerRequest request, Buffer body) {
     requests.add(request.path());
+    if (request.method().name().equals("POST") && conflicts.containsKey(request.path())) {
+      request.response().setStatusCode(409).end(conflicts.remove(request.path()).encode());
+      return;
+    }
     if (failing.contains(request.path())) {
       request.response().setStatusCode(503).end(JsonObject.of("code", "unavailable").encode());
       return;

@@ -193,6 +193,7 @@ class BusCodecTest {
                     new ReadPosition(7, 8))),
             random.address()),
         new MembersPage(ChatKind.GROUP, "", List.of(), List.of(), null),
+        new Query.Ancestors(random.address(), random.hash(), 50, List.of(random.hash())),
         new Query.GroupOps(random.address(), random.hash(), 50, Bytes.of(new byte[16])),
         new GroupOpsPage(
             List.of(random.hash()), List.of(random.memberOp()), Bytes.of(new byte[16]), true),

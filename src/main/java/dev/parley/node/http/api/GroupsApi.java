@@ -48,7 +48,7 @@ public final class GroupsApi {
 
   private void leave(HttpCall call) {
     Hash chat = call.chatParameter();
-    List<Hash> prev = prev(call.query());
+    List<Hash> prev = opIds(call.query(), "prev");
     kinds.verify(
         call,
         chat,
@@ -62,12 +62,12 @@ public final class GroupsApi {
                     json.field("op_id", op.key()).name("hlc").decimal(outcome.hlc())));
   }
 
-  private static List<Hash> prev(QueryParameters query) {
-    String text = query.text("prev");
+  private static List<Hash> opIds(QueryParameters query, String name) {
+    String text = query.text(name);
     try {
       return text == null ? List.of() : Stream.of(text.split(",", -1)).map(Hash::parse).toList();
     } catch (Malformed malformed) {
-      throw HttpError.invalid("prev", "must be op ids with commas between them");
+      throw HttpError.invalid(name, "must be op ids with commas between them");
     }
   }
 
@@ -104,8 +104,11 @@ public final class GroupsApi {
     QueryParameters query = call.query();
     Address user = call.credentials().user();
     Bytes after = query.cursor("after", GroupOpsPage.PART_BYTES, GroupOpsPage.MAX_PARTS);
+    List<Hash> ids = opIds(query, "ancestors_of");
     call.then(
-        reader.ops(new Query.GroupOps(user, chat, query.limit(), after)),
+        ids.isEmpty()
+            ? reader.ops(new Query.GroupOps(user, chat, query.limit(), after))
+            : reader.ancestors(new Query.Ancestors(user, chat, query.limit(), ids)),
         page -> call.answer(200, json(page)));
   }
 
