@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type NodeInfo, Unreachable } from 'engine/sync/node/api';
 import { newUrlIn } from 'engine/sync/node/node-list';
+import { Refusal } from 'model';
 import { env } from './environment';
 import { Node } from './nodes.mjs';
+import { closeAll, environmentOf, person } from './people';
 
 const [FORMER, ALIAS] = ['http://127.0.0.1:1', 'http://127.0.0.1:2'];
 
@@ -20,4 +22,13 @@ test('only a page at a former URL is sent to the new one', async () => {
 test('no page is sent to a URL where nobody answers, or another node', async () => {
   await assert.rejects(newUrlIn(env, { ...info, url: ALIAS }, `${FORMER}/`), Unreachable);
   await assert.rejects(newUrlIn(env, { ...info, peer_id: 'another' }, `${FORMER}/`), Unreachable);
+});
+
+test('attack: a page from `parley web` follows no new URL and offers no move', async context => {
+  context.after(closeAll);
+  const ada = await person('Ada', node.url);
+  const local = Object.assign(environmentOf(ada), { isSelfHosted: true });
+
+  assert.equal(await newUrlIn(local, info, `${FORMER}/`), undefined);
+  await assert.rejects(ada.account.offerDevice('move'), Refusal);
 });

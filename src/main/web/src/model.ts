@@ -296,6 +296,8 @@ export interface Elsewhere {
   readonly isHomeRemoved: boolean;
   /** Whether `url` is the new address of the page's own node. Then the user is asked to move too. */
   readonly isNewUrl: boolean;
+  /** Set if `parley web` serves the page. Then no move is offered. */
+  readonly isSelfHosted?: boolean;
 }
 
 export interface Person {

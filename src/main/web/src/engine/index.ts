@@ -60,7 +60,13 @@ export async function openParley(
       const { away, homeRemoved, newUrl } = tables.nodes.get('current') ?? {};
       const url = away?.url ?? newUrl;
       const elsewhere = url
-        ? { url, home: base.href, isHomeRemoved: homeRemoved === true, isNewUrl: url === newUrl }
+        ? {
+            url,
+            home: base.href,
+            isHomeRemoved: homeRemoved === true,
+            isNewUrl: url === newUrl,
+            ...(env.isSelfHosted && { isSelfHosted: true }),
+          }
         : undefined;
       return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base), elsewhere };
     }),

@@ -15,6 +15,8 @@ export interface BoxToSeal {
 }
 
 export interface Environment {
+  /** Whether `parley web` serves the page. Then the keys never go to a page that a node serves. */
+  readonly isSelfHosted?: boolean;
   /** The wall clock. It may be wrong, and may jump. */
   readonly now: () => Time;
   /** Milliseconds on a clock that never jumps, for measuring durations. */

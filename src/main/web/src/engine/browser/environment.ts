@@ -6,6 +6,7 @@ import { scriptUrl } from './script-urls';
 
 /** @param keep gets what the diagnostics may say about a reported error */
 export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Environment => ({
+  isSelfHosted: globalThis.document?.documentElement.hasAttribute('data-self-hosted'),
   now: () => Date.now(),
   monotonic: () => performance.now(),
   after(ms, run) {

@@ -21,6 +21,7 @@ export function ElsewhereStrip({ of }: { of: Elsewhere }): JSX.Element | null {
   const names = serverNames(of);
   if (useParley().devices.move.value) return null;
   if (!of.isHomeRemoved && !of.isNewUrl) return <Strip icon="refresh">{t('strip.elsewhere', names)}</Strip>;
+  if (of.isSelfHosted) return of.isHomeRemoved ? <Strip icon="info">{t('move.removed', names)}</Strip> : null;
   const actions = (
     <Button look="link" onClick={() => go({ at: 'settings', page: 'move' })}>
       {moveTitle(of)}

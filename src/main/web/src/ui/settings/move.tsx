@@ -16,7 +16,7 @@ import { CodeCard, ConfirmDevice, Offering } from './link-device';
 /** Moves the account to the page of the server in use, or to its new address, which is linked as a new device. */
 export function Move({ me }: { me: Me }): JSX.Element {
   const { elsewhere } = useParley().connection.value;
-  if (!elsewhere)
+  if (!elsewhere || elsewhere.isSelfHosted)
     return (
       <Page title={t('move')}>
         <p class="page-intro quiet">{t('move.needless')}</p>

@@ -77,7 +77,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <StorageRow />
         <BackupRow />
         <InstallRow />
-        {elsewhere && (
+        {elsewhere && !elsewhere.isSelfHosted && (
           <PageRow page="move" icon="refresh" label={moveTitle(elsewhere)} detail={serverNames(elsewhere).other} />
         )}
         <PageRow page="advanced" icon="sliders" label={t('advanced')} />

@@ -79,7 +79,7 @@ public final class WebClientVerticle extends VerticleBase {
             .connectionHandler(connection -> opened(connections, connection))
             .requestHandler(EndpointRouter.forServer(vertx, served, this::handle));
     return vertx
-        .executeBlocking(() -> Pages.load(pageCode))
+        .executeBlocking(() -> Pages.load(pageCode).selfHosted())
         .compose(
             loaded -> {
               new PagesApi(vertx, loaded, true, null).addTo(pages);

@@ -153,7 +153,9 @@ export class KeyActions {
   async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
     this.requireSafePage();
     const { session } = activeUser(this.device.user.peek());
-    const url = publicUrlOf(session);
+    const { isSelfHosted } = session.env;
+    if (isSelfHosted && purpose === 'move') throw new Refusal({ code: 'refused', detail: 'the page is self-hosted' });
+    const url = isSelfHosted ? session.api.base : publicUrlOf(session);
     const { transfer, settings } = this.device.store.tables;
     const [id, history] = [hex(this.device.env.random(16)), hex(this.device.env.random(32))];
     const movesTo = purpose === 'move' ? url : undefined;

@@ -62,6 +62,7 @@ export function configuredNodes(listed: NodeInfo['other_nodes'] = [], base: stri
  * nobody is sent to a mistyped name.
  */
 export async function newUrlIn(env: Environment, info: NodeInfo, base: string): Promise<string | undefined> {
+  if (env.isSelfHosted) return undefined;
   const url = baseOf(info.url, base);
   if (!url || url === base || !info.former_urls?.some(former => baseOf(former, base) === base)) return undefined;
   const signal = timeoutSignal(env, NEW_URL_TIMEOUT_MS);

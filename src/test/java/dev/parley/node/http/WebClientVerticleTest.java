@@ -2,8 +2,10 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.pages.ClientFiles;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
@@ -70,6 +72,15 @@ class WebClientVerticleTest {
     Reply wrong = call(client, "GET", "/conversations", null, Map.of());
     assertThat(wrong.status()).isEqualTo(401);
     assertThat(wrong.code()).isEqualTo("missing_header");
+  }
+
+  @Test
+  void the_page_is_marked_as_self_hosted() {
+    assumeFalse(ClientFiles.paths().isEmpty());
+    node = TestNode.withStore(directory);
+
+    assertThat(call(before(node.url("")), "GET", "/", null, Map.of()).body())
+        .contains("<html data-self-hosted ");
   }
 
   @Test

@@ -50,6 +50,14 @@ public final class Pages {
     return new Pages(pageCode, Map.copyOf(pages));
   }
 
+  /** A copy whose web client knows that the user's own machine serves it, and not its node. */
+  public Pages selfHosted() {
+    Map<String, Page> marked = new HashMap<>(pages);
+    marked.computeIfPresent(
+        "/", (path, page) -> page.replacing("<html ", "<html data-self-hosted "));
+    return new Pages(pageCode, Map.copyOf(marked));
+  }
+
   /** The files that all nodes of a process share. */
   private static synchronized Map<String, Page> files() {
     if (files == null) {
