@@ -27,7 +27,8 @@ public enum Endpoint {
   PUT_LIST(HttpMethod.PUT, "/files/{author}/{file_id}/list", Access.REQUEST),
   FILE_STATE(HttpMethod.GET, "/files/{author}/{file_id}", Access.REQUEST),
   OPS(HttpMethod.POST, "/groups/{chat_id}/ops", Access.REQUEST, "wait"),
-  READ_OPS(HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after"),
+  READ_OPS(
+      HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after", "ancestors_of"),
   LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait", "prev"),
   MEMBERS(HttpMethod.GET, "/groups/{chat_id}/members", Access.REQUEST, "limit", "after"),
   INVITATIONS(HttpMethod.GET, "/groups/{chat_id}/invitations", Access.REQUEST, "limit", "after"),
