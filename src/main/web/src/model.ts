@@ -230,6 +230,8 @@ export type Problem =
   | { readonly code: 'replaced_today' }
   /** The node itself is no longer in its private network. */
   | { readonly code: 'node_removed' }
+  /** The node is not of the private network that this device has joined. */
+  | { readonly code: 'other_network' }
   /** The action would keep `count` joins for good: ask, and call again with `confirmed`. */
   | { readonly code: 'many_joins'; readonly count: number }
   /** The user stores more than `limit` bytes on the nodes, so large messages are refused. */

@@ -1,6 +1,6 @@
 /** What this device knows about its node's network. It is the node's word: `roster.ts` has the signed ops. */
 import { signal } from '@preact/signals';
-import type { Address, ChatId, Role } from '../../model';
+import { type Address, type ChatId, Refusal, type Role } from '../../model';
 import type { Network } from '../../network';
 import { clampDays } from '../base/time';
 import { clean } from '../protocol/names';
@@ -56,6 +56,11 @@ function shortened(old: ListedRoster | undefined, to: number): Pick<Network, 'sh
   return (to || Infinity) < (from || Infinity) ? { shortened: { from, to } } : {};
 }
 
+/** A device stays with its first private network. With another roster, or none, it would forget who is out. */
+export function requirePinned(pinned: ListedRoster | undefined, id: ChatId): void {
+  if (pinned && pinned.id !== id) throw new Refusal({ code: 'other_network' });
+}
+
 function rosterOf(
   { id, name, root, people, waiting, role, stored, settings }: WireNetwork,
   old: ListedRoster | undefined,
@@ -64,6 +69,7 @@ function rosterOf(
   require(isHash(id) && isAddress(root) && typeof name === 'string', 'fields');
   require([people, stored, messageDays, fileDays, quota, largestFile].every(Number.isInteger), 'numbers');
   require(Array.isArray(waiting) && waiting.every(isAddress), 'addresses');
+  requirePinned(old, id);
   return {
     id,
     root,
@@ -73,7 +79,7 @@ function rosterOf(
     stored,
     settings: { messageDays: clampDays(messageDays), fileDays: clampDays(fileDays), quota, largestFile },
     ...(role === 'admin' && waiting.length > 0 && { waiting: waiting.slice(0, MAX_WAITING) }),
-    ...shortened(old?.id === id ? old : undefined, messageDays),
+    ...shortened(old, messageDays),
   };
 }
 
@@ -91,10 +97,10 @@ export class NetworkState {
     return this.table.at('current').peek()?.roster;
   }
 
-  /** Stores who may use the node. Only the page's own node can lead it into another network. */
+  /** Stores who may use the node, until a private network is pinned. */
   async noteAccess({ access }: NodeInfo): Promise<void> {
-    if (this.table.at('current').peek()?.access !== access && !this.session.api.isAway)
-      await this.table.change('current', old => ({ ...old, access, roster: undefined }));
+    if (this.table.at('current').peek()?.access !== access && !this.roster && !this.session.api.isAway)
+      await this.table.change('current', old => (old?.roster ? old : { ...old, access }));
   }
 
   async refreshIfPrivate(): Promise<void> {

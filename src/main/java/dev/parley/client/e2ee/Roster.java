@@ -26,9 +26,4 @@ record Roster(List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, S
   Roster at(String nodeCursor) {
     return new Roster(ops, changes, removals, nodeCursor);
   }
-
-  /** The same at a node of another network. */
-  Roster elsewhere() {
-    return new Roster(ops, changes.elsewhere(), removals, null);
-  }
 }

@@ -29,11 +29,11 @@ final class VerifiedRoster {
   private final VerifiedGroups groups;
   private final GroupCache disk;
 
-  /** The roster has a form for the network's own nodes, and one for all others. */
+  /** At a node of another network the roster has no cursor, but its removals still apply. */
   private record Known(Hash network, VerifiedGroup group, Roster roster, Roster elsewhere) {
 
     Known(Hash network, VerifiedGroup group, Roster roster) {
-      this(network, group, roster, roster.elsewhere());
+      this(network, group, roster, roster.at(null));
     }
   }
 

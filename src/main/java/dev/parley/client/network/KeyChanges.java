@@ -39,7 +39,6 @@ public final class KeyChanges {
   private static final long LEAVING_MS = 7 * Hlc.DAY_MS;
 
   private final GroupState state;
-  private final boolean countsRemovals;
 
   /** The successors that each key has named, and whether they have agreed. */
   private final Map<Address, Map<Address, Boolean>> successors;
@@ -54,13 +53,11 @@ public final class KeyChanges {
 
   private KeyChanges(
       GroupState state,
-      boolean countsRemovals,
       Map<Address, Map<Address, Boolean>> successors,
       Map<Address, List<Replacement>> replacements,
       Set<Hash> requests) {
     this.requests = requests;
     this.state = state;
-    this.countsRemovals = countsRemovals;
     this.successors = successors;
     this.replacements = replacements;
   }
@@ -103,7 +100,7 @@ public final class KeyChanges {
         by.joins().add(op.key());
       }
     }
-    return new KeyChanges(state, true, successors, replacements, requests(ops, state));
+    return new KeyChanges(state, successors, replacements, requests(ops, state));
   }
 
   private static Set<Hash> requests(List<MemberOp> ops, GroupState state) {
@@ -124,11 +121,6 @@ public final class KeyChanges {
         .anyMatch(one -> one.link().equals(link));
   }
 
-  /** For use outside the network: a stolen key is stolen everywhere, but a removal is not. */
-  public KeyChanges elsewhere() {
-    return new KeyChanges(state, false, successors, replacements, requests);
-  }
-
   /** Whether a key has named a successor, or an admin has replaced it. */
   public boolean isRetired(Address key) {
     return successors.containsKey(key) || replacements.containsKey(key) && !isHeldByAdmin(key);
@@ -146,7 +138,7 @@ public final class KeyChanges {
 
   /** Whether signed ops show that a key is not in. A key that they don't name is not out. */
   public boolean isOut(Address key) {
-    return isRetired(key) || countsRemovals && (isRemoved(key) || isWaiting(key));
+    return isRetired(key) || isRemoved(key) || isWaiting(key);
   }
 
   public boolean isIn(Address key) {

@@ -11,6 +11,7 @@ import { dialogId } from '../../protocol/records';
 import { keySigner } from '../../protocol/signing';
 
 import type { NetworkState } from '../../sync/network';
+import { requirePinned } from '../../sync/network';
 import { Api, ApiError, hasCode } from '../../sync/node/api';
 import { isWaiting, problemOf } from '../../sync/node/problems';
 import type { Siblings } from '../../sync/node/siblings';
@@ -108,6 +109,7 @@ export class Joiner {
         await asLink.node(true);
         const offer = await this.offerFor(link, asLink);
         if (offer.network?.for_nodes) throw new Refusal({ code: 'link_for_node' });
+        if (offer.network) requirePinned(this.user?.network.roster, offer.network.chat_id);
         if (networkName && offer.network) {
           const newName = { network: offer.network.chat_id, name: networkName };
           await this.tables.network.change('current', old => ({ ...old, newName }));

@@ -96,7 +96,7 @@ export class Failover {
     if (this.others.length > 0 && !this.isHome(info.peer_id)) await this.check();
     if (api.isAway) throw new Unreachable('another node has the address');
     this.learn(() => this.learnNewUrl(info));
-    if (info.access !== 'private') this.learn(() => this.learnSetting(info));
+    if (info.access !== 'private' && !this.network.roster) this.learn(() => this.learnSetting(info));
   }
 
   /** Whether this is the page's own node, or one that the roster has put in its place. */
@@ -219,7 +219,9 @@ export class Failover {
   private async learnRoster(claimed: readonly WireNode[]): Promise<void> {
     const { api } = this.session;
     const network = this.network.roster?.id;
-    const home = api.isAway ? this.list!.home : (await api.node()).peer_id;
+    const peer = api.isAway ? this.list!.home : (await api.node()).peer_id;
+    // A removed node could claim the peer id of another one.
+    const home = this.list?.homeRemoved && !this.isHome(peer) ? this.list.home : peer;
     const said = JSON.stringify([network, home, claimed.map(({ address, url }) => [address, url])]);
     const claim = hex(blake3(utf8(said)));
     if (!network || claim === this.list?.claim) return;

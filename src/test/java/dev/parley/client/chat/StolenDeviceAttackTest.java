@@ -180,6 +180,24 @@ class StolenDeviceAttackTest {
   }
 
   @Test
+  void a_node_that_denies_the_network_does_not_undo_a_verified_removal() {
+    ChatStorageImpl device = Club.storage();
+    SigningKey carla = club.network.addPerson(Role.MEMBER);
+    await(ada.network().remove(dora.address()));
+    await(
+        EncryptedClient.of(club.at(club.network.first(), carla), device.keys(), device.groups())
+            .readKeyChanges());
+
+    try (Club fake = new Club(directory.resolve("fake"))) {
+      await(NetworkClient.of(fake.root()).add(carla.address(), Role.MEMBER));
+      EncryptedClient misled =
+          EncryptedClient.of(fake.at(fake.network.first(), carla), device.keys(), device.groups());
+
+      assertThat(await(misled.keyChanges()).isOut(dora.address())).isTrue();
+    }
+  }
+
+  @Test
   void a_thief_who_has_used_up_the_quota_does_not_stop_the_lock_out() {
 
     await(ada.network().configure(new NetworkSettings(365, 30, 1, 0)));
