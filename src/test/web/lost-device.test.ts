@@ -81,6 +81,15 @@ const changes = (chat: Chat): string[] =>
 
 const sees = (chat: Chat, text: string) => until(() => texts(chat).includes(text), text);
 
+test('replacing an account revokes the link by which it joined, since the thief finds that on the device', async () => {
+  const link = await ada.links.forNetwork({ uses: 10 });
+  const lost = await newcomer('Zoe', link);
+
+  await admin.replace(addressOf(lost));
+
+  assert.ok((await ada.links.list()).every(({ id }) => id !== link.id));
+});
+
 test('the stolen device is locked out, and the owner goes on in all chats', async () => {
   const dora = await colleague('Dora');
   const old = addressOf(dora);

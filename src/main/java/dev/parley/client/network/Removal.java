@@ -166,6 +166,8 @@ final class Removal {
       throw new RefusedException(
           NOT_ALLOWED, "neither your own key nor the root key can be replaced by a link");
     }
+    // The lost device has the link by which it joined.
+    revokeOwnLinks();
     KeyChanges changes = lockOut();
     // Otherwise whoever finds an earlier link would come in too, perhaps as an admin.
     links(link -> link.state() == Link.State.LIVE && changes.replaces(link.add(), target))

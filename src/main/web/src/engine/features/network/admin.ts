@@ -244,7 +244,8 @@ export class AdminActions implements Admin {
       verified ? [key, ...nodes].flatMap(one => verified.letInBy(one)) : listed.map(({ address }) => address),
     );
     const used = verified?.linksUsedBy(key) ?? [];
-    const isUsed = ({ address, joined }: Invitation): boolean => used.includes(address) || joined.includes(key);
+    const isUsed = ({ address, joined }: Invitation): boolean =>
+      used.includes(address) || joined.some(one => one === key || verified?.followersOf(one).includes(key));
     const isNode = !members.some(({ address }) => address === key);
     // A link with approval lets nobody back in by itself.
     const others = invitations.filter(one => !own.has(one.address) && !one.approval);
@@ -281,6 +282,8 @@ export class AdminActions implements Admin {
     return this.write(async () => {
       const { session, roster } = this;
       const { returnsAsAdmin } = await describeLost(this.parts, person);
+      // The lost device has the link by which it joined.
+      await this.revokeAll((await this.findLeftovers(person)).usedLinks, confirmed);
       // A thief can name another successor meanwhile.
       for (let round = 0; round < MAX_ROUNDS; round++) {
         const { followers } = await describeLost(this.parts, person);
@@ -296,6 +299,11 @@ export class AdminActions implements Admin {
     });
   }
 
+  private async revokeAll(links: Invitation[], confirmed: boolean | undefined): Promise<void> {
+    const actions = new LinkActions(this.parts);
+    for (const link of await actions.showAll(links)) await actions.revoke(link, confirmed);
+  }
+
   private expel(change: RosterChange, options: RemoveOptions): Promise<string[]> {
     const { withUsedLinks = true, withLetIn, withLinks, purge, confirmed } = options;
     return this.write(async () => {
@@ -304,8 +312,7 @@ export class AdminActions implements Admin {
       const isNode = role === 'node';
       const before = await this.findLeftovers(target);
       const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
-      const actions = new LinkActions(this.parts);
-      for (const link of await actions.showAll(links)) await actions.revoke(link, confirmed);
+      await this.revokeAll(links, confirmed);
       // An op that is after none of the joins makes all of them void, however many they are. A few people are removed
       // one by one instead, since only that keeps them from joining again.
       const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;

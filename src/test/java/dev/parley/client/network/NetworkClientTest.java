@@ -68,6 +68,15 @@ class NetworkClientTest {
   }
 
   @Test
+  void replacing_an_account_revokes_the_link_by_which_it_joined() {
+    JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
+
+    await(admin.replace(club.join(link, 1).get(0)));
+
+    assertThatThrownBy(() -> club.join(link, 1)).hasCauseInstanceOf(LinkRefusedException.class);
+  }
+
+  @Test
   void colleagues_have_names_and_roles_and_the_root_key_is_none() {
     await(admin.add(ben.address(), Role.ADMIN));
 
