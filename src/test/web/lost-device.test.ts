@@ -471,6 +471,7 @@ test('a thief’s groups neither hold up the lock-out nor crowd out those of the
     const create = { op: 'create', target, role: 'admin', kind: 'group', nonce, title: 'Junk' } as const;
     await sendOps(thief, groupId(target, 'group', nonce), [create], []);
   }
+  written.clear();
   // Each group seems to take ten seconds.
   context.mock.method(environmentOf(pia), 'monotonic', () => env.monotonic() + written.size * 10_000);
 

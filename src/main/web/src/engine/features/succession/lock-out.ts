@@ -180,7 +180,7 @@ async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
   const { env } = parts.session;
   const until = env.monotonic() + GROUPS_MS;
   const listed = await groupsOf(parts.session).catch(tolerate(env, []));
-  const queue = [...new Set([...led.map(({ id }) => id), ...listed.reverse()])].map(id => ({ id, due: 0 }));
+  const queue = [...new Set([...led.map(({ id }) => id), ...[...listed].reverse()])].map(id => ({ id, due: 0 }));
   // A failed group is retried after all others. If it is left behind, its admins can still add the new key.
   for (const { id, due } of queue) {
     if (due > env.monotonic()) await sleep(env, due - env.monotonic());
