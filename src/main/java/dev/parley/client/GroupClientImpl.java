@@ -408,7 +408,7 @@ public final class GroupClientImpl implements GroupClient {
                       .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
               return create(
                   state.group().kind(),
-                  state.group().title(),
+                  state.forClients(ops).group().title(),
                   members,
                   settings(ops, state),
                   GroupInfo.of(state, ops).description());

@@ -2,7 +2,6 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -16,8 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A group's description and its pinned messages. For each of the two, the youngest configure
@@ -42,23 +39,9 @@ public record GroupInfo(String description, List<Pin> pins) {
    * @param ops those from which the state was computed
    */
   public static GroupInfo of(GroupState state, Collection<MemberOp> ops) {
-    Set<Address> node = nodeOf(state, ops);
     return new GroupInfo(
-        state
-            .youngest(ops, op -> descriptionIn(op).filter(it -> !node.contains(op.author())))
-            .orElse(""),
-        state
-            .youngest(ops, op -> pinsIn(op).filter(it -> !node.contains(op.author())))
-            .orElse(List.of()));
-  }
-
-  /** The creator of a listed group. It sets neither term, since people do not see its ops. */
-  private static Set<Address> nodeOf(GroupState state, Collection<MemberOp> ops) {
-    return ops.stream()
-        .filter(op -> op.type() == OpType.CREATE && state.counting().contains(op.key()))
-        .filter(create -> state.group().isListed())
-        .map(MemberOp::author)
-        .collect(Collectors.toSet());
+        state.youngest(ops, GroupInfo::descriptionIn).orElse(""),
+        state.youngest(ops, GroupInfo::pinsIn).orElse(List.of()));
   }
 
   /** The description that an op sets if it counts. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The state of a group, computed from its ops. It is a pure function of the set of ops, so all
@@ -52,7 +53,27 @@ public record GroupState(
 
   /** The op that gives the title and the picture, among the ops of this state. */
   public Optional<MemberOp> titleOp(Collection<MemberOp> ops) {
-    return ops.stream().filter(op -> titled != null && op.key().equals(titled.op())).findFirst();
+    return ops.stream()
+        .filter(op -> titled != null && op.key().equals(titled.op()))
+        .findFirst()
+        .filter(maySet(ops))
+        .or(() -> youngest(ops, op -> Optional.of(op).filter(GroupState::hasTitle)));
+  }
+
+  private static boolean hasTitle(MemberOp op) {
+    return op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
+  }
+
+  /** The node of a listed group manages its members, but changes none of its settings. */
+  private Predicate<MemberOp> maySet(Collection<MemberOp> ops) {
+    Address node =
+        ops.stream()
+            .filter(
+                op -> op.type() == OpType.CREATE && counting.contains(op.key()) && group.isListed())
+            .map(MemberOp::author)
+            .findAny()
+            .orElse(null);
+    return op -> op.type() == OpType.CREATE || !op.author().equals(node);
   }
 
   /**
@@ -73,18 +94,21 @@ public record GroupState(
     return youngest(
             ops,
             op ->
-                (op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE)
-                        && op.terms().has(term)
+                hasTitle(op) && op.terms().has(term)
                     ? Optional.of(op.terms().number(term).orElseThrow())
                     : Optional.<Long>empty())
         .orElse(0L);
   }
 
-  /** The value of the youngest op that counts and has one. */
+  /**
+   * The value of the youngest op that counts and has one. Of a listed group's node, only the create
+   * is read.
+   */
   public <T> Optional<T> youngest(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
     Map<Hash, T> values = new HashMap<>();
+    Predicate<MemberOp> maySet = maySet(ops);
     for (MemberOp op : ops) {
-      if (counting.contains(op.key())) {
+      if (counting.contains(op.key()) && maySet.test(op)) {
         read.apply(op).ifPresent(value -> values.put(op.key(), value));
       }
     }
@@ -112,6 +136,22 @@ public record GroupState(
         .removeIf(its -> its.grants().stream().anyMatch(add -> add.place().depth() == 0));
     return new GroupState(
         group, titled, heads, counting, limitedOps, revokers, leaves, bans, people, limited);
+  }
+
+  /** Like {@link #withoutNode}, and without a title that the node has set. */
+  public GroupState forClients(Collection<MemberOp> ops) {
+    if (group == null || !group.isListed()) {
+      return this;
+    }
+    Group shown = group.withTitle(titleOp(ops).orElseThrow().title());
+    return new GroupState(
+            shown, titled, heads, counting, limitedOps, revokers, leaves, bans, users, limited)
+        .withoutNode();
+  }
+
+  /** Whether a grant is a join that was revoked from the start, such as that of a banned user. */
+  public boolean isIneffectiveJoin(Grant grant) {
+    return limitedOps.contains(grant.place().op()) && grant.from() == grant.until();
   }
 
   /** Whether this is a channel in which all members may respond. */

@@ -35,6 +35,8 @@ final class Receiver {
   /** Events that come again after a restart do no harm, so the cursor is saved only this often. */
   private static final Duration SAVE_EVERY = Duration.ofSeconds(10);
 
+  private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
+
   private static final long STORAGE_RETRY_MS = 30_000;
   private static final int PAGE = 100;
   private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
@@ -50,6 +52,14 @@ final class Receiver {
 
   private Instant savedAt = Instant.EPOCH;
   private boolean isInterrupted;
+
+  /**
+   * The bot's groups whose titles may have changed. Resolving a group for each op would let a
+   * member stall the bot.
+   */
+  private final Set<Hash> changed = new LinkedHashSet<>();
+
+  private Instant checkedAt = Instant.EPOCH;
 
   Receiver(
       ChatClientImpl client, Document root, Secrets secrets, Updates updates, InstantSource clock) {
@@ -70,7 +80,8 @@ final class Receiver {
   boolean take(ChatEvent event) throws InterruptedException {
     while (true) {
       try {
-        return tryToTake(event);
+        boolean hasNews = tryToTake(event);
+        return checkChanged() || hasNews;
       } catch (StorageException e) {
         if (!e.isTemporary()) {
           throw e;
@@ -130,10 +141,27 @@ final class Receiver {
       checkAllGroups();
       return true;
     } else if (event instanceof GroupChangeImpl change && !change.isOfNetwork()) {
-      check(change.op().chat());
-      return true;
+      Hash group = change.op().chat();
+      if (change.standing() == null
+          || secrets.group(group).filter(Secrets.Group::isMember).isEmpty()) {
+        check(group);
+        return true;
+      }
+      changed.add(group);
     }
     return false;
+  }
+
+  /** Returns whether it was time to check the changed groups. */
+  private boolean checkChanged() {
+    if (changed.isEmpty()
+        || Duration.between(checkedAt, clock.instant()).abs().compareTo(CHECK_EVERY) < 0) {
+      return false;
+    }
+    changed.forEach(this::check);
+    changed.clear();
+    checkedAt = clock.instant();
+    return true;
   }
 
   private void checkAllGroups() {

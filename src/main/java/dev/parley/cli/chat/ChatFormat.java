@@ -23,6 +23,7 @@ import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Mention;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.NewReader;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -142,6 +143,28 @@ final class ChatFormat {
   List<String> warnings(Recipient chat) {
     return Stream.concat(blocked(chat).stream(), NewKeysCommand.notices(link, chat).stream())
         .toList();
+  }
+
+  /** A line for each new reader of a group about whom the user has not been told yet. */
+  List<String> newReaders(Recipient chat) {
+    if (!(chat instanceof Recipient.Group group)) {
+      return List.of();
+    }
+    List<NewReader> readers =
+        link.await(link.encrypted().takeNewReaders(group.chat(), user -> !user.equals(self)));
+    if (readers.isEmpty()) {
+      return List.of();
+    }
+    Map<Address, String> names = link.names(readers.stream().map(NewReader::user).toList());
+    return readers.stream().map(one -> describe(one, names.getOrDefault(one.user(), ""))).toList();
+  }
+
+  private static String describe(NewReader reader, String name) {
+    return (name.isEmpty() ? "" : Printable.quoted(name) + ' ')
+        + reader.user()
+        + " got access to this group (noticed "
+        + TimeText.date(reader.learned())
+        + (reader.isReader() ? ")." : "), and no longer has it.");
   }
 
   private Duration kept() {

@@ -77,6 +77,7 @@ final class ReadCommand extends Command implements Runnable {
             .ifPresent(it -> GroupInfoText.description(it.description()).forEach(out()::println));
         format.dated(page, peerRead, ids.get(), pins).forEach(out()::println);
       }
+      format.newReaders(recipient).forEach(err()::println);
       if (!answer.isLocal()) {
         NewKeysCommand.notices(link, recipient).forEach(err()::println);
         explainOwnKeys(link, page);

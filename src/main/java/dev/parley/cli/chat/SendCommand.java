@@ -85,7 +85,9 @@ final class SendCommand extends Command implements Callable<Void> {
       Sent sent =
           link.await(link.chat().send(recipient, plain.get() ? message.unencrypted() : message));
       chat.print(sent);
-      new ChatFormat(link).blocked(recipient).ifPresent(err()::println);
+      ChatFormat format = new ChatFormat(link);
+      format.blocked(recipient).ifPresent(err()::println);
+      format.newReaders(recipient).forEach(err()::println);
       if (replicated.get() && !sent.receipt().isReplicated()) {
         throw new Failure(
             "the message was sent, but no second node has confirmed it; a peer can confirm only"

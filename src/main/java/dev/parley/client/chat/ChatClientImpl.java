@@ -45,6 +45,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -614,15 +615,24 @@ public final class ChatClientImpl implements ChatClient {
 
   /**
    * What a change has done to its group; empty if it has no effect, or if the user is not a member.
+   * A new reader whom it names counts as reported.
    */
   public Future<Optional<GroupUpdate>> update(GroupChangeImpl change) {
     MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()
         ? Future.succeededFuture(Optional.empty())
         : procedures.call(
-            () ->
-                GroupUpdate.of(
-                    op, await(client.groupState(op.chat())), client.knownGroupOps(op.chat())));
+            () -> {
+              GroupState state = await(client.groupState(op.chat()));
+              List<MemberOp> ops = client.knownGroupOps(op.chat());
+              Optional<GroupUpdate> arrival =
+                  op.type() == OpType.ADD ? GroupUpdate.of(op, state, ops, true) : Optional.empty();
+              return arrival
+                  .filter(
+                      any ->
+                          !await(client.takeNewReaders(op.chat(), op.target()::equals)).isEmpty())
+                  .or(() -> GroupUpdate.of(op, state, ops, false));
+            });
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
@@ -34,6 +35,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     MADE_ADMIN,
     MADE_MEMBER,
     REMOVED,
+    /** The node of a listed group has removed the op's target. */
+    REMOVED_BY_NODE,
     LEFT,
     /** The op has the new timer for disappearing messages. */
     TIMER_SET,
@@ -52,31 +55,36 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
    *
    * @param state without the node of a listed group
    * @param ops all ops of the group
+   * @param isNewReader whether the device has found that the op's target was no reader before,
+   *     which overrides the timestamps
    */
-  static Optional<GroupUpdate> of(MemberOp op, GroupState state, List<MemberOp> ops) {
+  static Optional<GroupUpdate> of(
+      MemberOp op, GroupState state, List<MemberOp> ops, boolean isNewReader) {
     boolean tookEffect = state.counting().contains(op.key()) || state.leaves().contains(op.key());
     if (!tookEffect || op.role().isLimited()) {
       return Optional.empty();
     }
     boolean isJoin = state.limitedOps().contains(op.key());
-    boolean isByNode = !state.users().containsKey(op.author()) && op.type() != OpType.SET_TITLE;
-    if (state.group().isListed() && (isJoin || isByNode)) {
+    boolean isByNode = state.group().isListed() && !state.users().containsKey(op.author());
+    Membership target = state.membership(op.target());
+    Role before = isNewReader ? null : target.roleAt(op.hlc() - 1);
+    if (isByNode && op.type() == OpType.REMOVE) {
+      return Optional.of(new GroupUpdate(Action.REMOVED_BY_NODE, op, op.target()));
+    } else if (isJoin || isByNode) {
       // The node's upkeep is no news, but all members must see whom it lets in.
-      return op.type() == OpType.ADD
-              && state.users().containsKey(op.target())
-              && roleBefore(op, state) == null
-          ? Optional.of(new GroupUpdate(Action.JOINED, op, op.target()))
-          : Optional.empty();
-    } else if (isJoin) {
-      Address maker = state.limited().get(op.prev().get(0)).maker();
-      return roleBefore(op, state) == null
-          ? Optional.of(new GroupUpdate(Action.JOINED, op, maker))
+      boolean admits =
+          target.grants().stream()
+              .anyMatch(add -> add.place().op().equals(op.key()) && !state.isIneffectiveJoin(add));
+      Address actor =
+          state.group().isListed() ? op.target() : state.limited().get(op.prev().get(0)).maker();
+      return admits && before == null
+          ? Optional.of(new GroupUpdate(Action.JOINED, op, actor))
           : Optional.empty();
     }
     Action action =
         switch (op.type()) {
           case CREATE -> Action.CREATED;
-          case ADD -> added(op, roleBefore(op, state));
+          case ADD -> added(op, before);
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
           case SET_TITLE -> retitled(op, state, ops);
           case CONFIGURE -> configured(op);
@@ -113,10 +121,6 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
         .orElse(Action.RENAMED);
   }
 
-  private static Role roleBefore(MemberOp op, GroupState state) {
-    return state.membership(op.target()).roleAt(op.hlc() - 1);
-  }
-
   private static Action added(MemberOp op, Role before) {
     if (before == null) {
       return Action.ADDED;
@@ -146,6 +150,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case MADE_ADMIN -> who + " made " + name.apply(op.target()) + " an admin.";
       case MADE_MEMBER -> who + " made " + name.apply(op.target()) + " a member.";
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
+      case REMOVED_BY_NODE -> who + " was removed by the server.";
       case LEFT -> who + " left the group.";
       case TIMER_SET -> who + ' ' + ChatTimer.describeChange(timer()) + '.';
       case HISTORY_ON -> who + " let new members see earlier messages.";

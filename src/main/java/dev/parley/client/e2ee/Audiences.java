@@ -242,6 +242,7 @@ final class Audiences {
               group,
               network,
               Audience.ofGroup(chat, group.history().ops(), group.state(), network));
+      groups.readers().noteReaders(chat, group.state(), known.audience.readers());
       computed.put(chat, known);
     }
     return known.audience;

@@ -465,9 +465,22 @@ public final class EncryptedClient {
     return groups.known(chat).ops();
   }
 
-  /** Keeps a verified op of a group whose earlier ops the device has. It blocks. */
-  public void keepGroupOp(MemberOp op) {
+  /**
+   * Keeps a verified op of a group whose earlier ops the device has. It blocks.
+   *
+   * @return whether the device has the op's parents
+   */
+  public boolean keepGroupOp(MemberOp op) {
     groups.add(List.of(op));
+    return groups.hasAll(op.chat(), op.prev());
+  }
+
+  /**
+   * Returns those of some users who have become readers of a group, and were not returned before.
+   * It asks no node.
+   */
+  public Future<List<NewReader>> takeNewReaders(Hash chat, Predicate<Address> users) {
+    return procedures.call(() -> groups.readers().take(chat, users));
   }
 
   /** Where the node's list of these ops ended; empty if none was read. It blocks on the disk. */
@@ -491,7 +504,11 @@ public final class EncryptedClient {
   public Future<Void> note(LiveEvent event) {
     exchange.note(event);
     if (event instanceof GroupChangeImpl change) {
-      groups.forget(change.op().chat());
+      // One download covers all events that have queued up behind it.
+      if (change.standing() == null
+          || !groups.hasAll(change.op().chat(), List.of(change.op().key()))) {
+        groups.forget(change.op().chat());
+      }
       if (change.isOfNetwork()) {
         roster.forget();
       }

@@ -14,16 +14,24 @@ import dev.parley.protocol.RecordCodec;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The verified ops of groups on a device. With them, a program that starts again downloads and
  * verifies only new ops. What cannot be read or written here is downloaded again. The methods
  * block.
+ *
+ * <p>A group has a snapshot and a journal, so that a single op does not rewrite all others. The
+ * journal is a count, with a child document for each op. Writes are nested in the update of that
+ * count, which makes them atomic.
  */
 public final class GroupCache {
 
   /** In the place of a chat id: the entry whose cursor is the id of the user's network. */
   private static final Hash NETWORK = Hash.of(new byte[Hash.LENGTH]);
+
+  private static final int MAX_JOURNAL_OPS = 256;
 
   private final DeviceStore store;
 
@@ -34,7 +42,7 @@ public final class GroupCache {
   /** The state that follows from the kept ops of a group; null if there are none. */
   public GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
-    return ops.isEmpty() ? null : GroupState.of(ops).withoutNode();
+    return ops.isEmpty() ? null : GroupState.of(ops).forClients(ops);
   }
 
   /** The kept ops of a group. */
@@ -44,19 +52,74 @@ public final class GroupCache {
 
   History read(Hash chat) {
     try {
+      // The journal is read first, since another process may move it into the snapshot.
+      List<MemberOp> appended = journalOps(chat, journal(chat).read());
       Bytes content = store.child(chat.toHex()).read();
-      return content.isEmpty() ? History.NONE : decode(content.view());
+      return content.isEmpty() ? History.NONE : decode(content.view()).with(appended);
     } catch (UncheckedIOException | Malformed e) {
       return History.NONE;
     }
   }
 
   void write(Hash chat, History history) {
+    updateJournal(chat, count -> compact(chat, history, count));
+  }
+
+  /** Adds an op to a group that has been written. */
+  void append(MemberOp op) {
+    Hash chat = op.chat();
+    updateJournal(
+        chat,
+        count -> {
+          int size = size(count);
+          if (size == MAX_JOURNAL_OPS) {
+            History stored = read(chat);
+            return stored.ops().isEmpty() ? count : compact(chat, stored.with(List.of(op)), count);
+          }
+          slot(chat, size).update(old -> Bytes.of(RecordCodec.encode(op)));
+          return Bytes.of(new CborOutput(Integer.BYTES).uint(size + 1L).toArray());
+        });
+  }
+
+  /** The document of a group's {@link ReaderLog}. */
+  DeviceStore readers(Hash chat) {
+    return store.child(chat.toHex()).child("readers");
+  }
+
+  /** Writes a snapshot that includes the journal, and returns the count of the emptied journal. */
+  private Bytes compact(Hash chat, History history, Bytes count) {
+    History all = history.with(journalOps(chat, count)).with(history.ops());
+    store.child(chat.toHex()).update(old -> Bytes.of(encode(all)));
+    IntStream.range(0, size(count)).forEach(index -> slot(chat, index).update(old -> Bytes.EMPTY));
+    return Bytes.EMPTY;
+  }
+
+  private List<MemberOp> journalOps(Hash chat, Bytes count) {
+    return IntStream.range(0, size(count))
+        .mapToObj(index -> slot(chat, index).read())
+        .filter(op -> !op.isEmpty())
+        .map(op -> (MemberOp) RecordCodec.read(Domain.MEMBERS, new CborReader(op.view())))
+        .toList();
+  }
+
+  private void updateJournal(Hash chat, UnaryOperator<Bytes> change) {
     try {
-      store.child(chat.toHex()).update(old -> Bytes.of(encode(history)));
+      journal(chat).update(change);
     } catch (UncheckedIOException | Malformed | RefusedException e) {
       // A full disk must not keep the user from chatting.
     }
+  }
+
+  private DeviceStore journal(Hash chat) {
+    return store.child(chat.toHex()).child("journal");
+  }
+
+  private DeviceStore slot(Hash chat, int index) {
+    return journal(chat).child(Integer.toString(index));
+  }
+
+  private static int size(Bytes count) {
+    return count.isEmpty() ? 0 : new CborReader(count.view()).uint(MAX_JOURNAL_OPS);
   }
 
   /** The id of the private network that this device has used first; null if there is none. */

@@ -36,7 +36,7 @@ record VerifiedGroup(GroupState state, History history) {
   private static final int MAX_VOID_JOINS = 1_000;
 
   static VerifiedGroup of(History history) {
-    GroupState state = GroupState.of(history.ops()).withoutNode();
+    GroupState state = GroupState.of(history.ops()).forClients(history.ops());
     if (state.group() == null) {
       throw new UntrustedAnswerException("it lacks the op that created the group");
     }

@@ -7,6 +7,7 @@ import dev.parley.client.GroupClientImpl.History;
 import dev.parley.client.GroupClientImpl.OpStore;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -26,13 +27,14 @@ final class VerifiedGroups {
 
   private final ParleyClientImpl client;
   private final GroupCache disk;
+  private final ReaderLog readers;
   private final BiConsumer<Hash, Address> added;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
    * @param readMs when the node was asked; 0 if the group has changed since
    */
-  private record Entry(VerifiedGroup group, long readMs, boolean isComplete) {}
+  private record Entry(KnownOps ops, long readMs, boolean isComplete) {}
 
   /**
    * @param added see {@link OpStore#added}
@@ -41,6 +43,7 @@ final class VerifiedGroups {
     this.added = added;
     this.client = client.keeping(new CachedOps());
     this.disk = disk;
+    this.readers = new ReaderLog(disk, client::nowMs);
   }
 
   /** A procedure may be waiting for these methods, so they must not wait for a turn. */
@@ -68,13 +71,51 @@ final class VerifiedGroups {
     }
   }
 
-  /** Keeps verified ops of one group, unless the device lacks the op that created it. */
+  /**
+   * Stores verified ops of one group without resolving it, unless the device lacks the op that
+   * created it.
+   */
   synchronized void add(List<MemberOp> ops) {
     Hash chat = ops.get(0).chat();
-    History old = known(chat);
-    if (!old.ops().isEmpty() || ops.get(0).type() == OpType.CREATE) {
-      resolve(chat, old, old.with(ops), 0);
+    Entry entry = memory.get(chat);
+    if (entry == null) {
+      History stored = disk.read(chat);
+      if (stored.ops().isEmpty()) {
+        if (ops.get(0).type() != OpType.CREATE) {
+          return;
+        }
+        stored = stored.with(ops);
+        disk.write(chat, stored);
+      }
+      startLog(chat, stored);
+      entry = new Entry(new KnownOps(stored), 0, false);
+      memory.put(chat, entry);
     }
+    for (MemberOp op : ops) {
+      if (entry.ops.add(op)) {
+        forget(chat);
+        disk.append(op);
+      }
+    }
+  }
+
+  /** A group that an earlier version has downloaded has no log yet. */
+  private void startLog(Hash chat, History stored) {
+    if (!stored.cursor().isEmpty()
+        && !stored.ops().isEmpty()
+        && stored.ops().get(0).kind() != ChatKind.NETWORK) {
+      readers.start(chat, () -> GroupState.of(stored.ops()).withoutNode());
+    }
+  }
+
+  /** Whether all these ops are in memory. It does not read the disk. */
+  boolean hasAll(Hash chat, List<Hash> ops) {
+    Entry entry = memory.get(chat);
+    return entry != null && entry.ops.hasAll(ops);
+  }
+
+  ReaderLog readers() {
+    return readers;
   }
 
   /** The client whose changes of groups use this cache. */
@@ -85,7 +126,7 @@ final class VerifiedGroups {
   VerifiedGroup find(Hash chat) {
     Entry entry = memory.get(chat);
     return entry != null && Math.abs(client.nowMs() - entry.readMs) < FRESH_MS
-        ? entry.group
+        ? entry.ops.group()
         : read(chat);
   }
 
@@ -96,7 +137,7 @@ final class VerifiedGroups {
   VerifiedGroup forWriting(Hash chat) {
     Entry entry = memory.get(chat);
     return entry != null && entry.readMs != 0 && entry.isComplete
-        ? entry.group
+        ? entry.ops.group()
         : readComplete(chat);
   }
 
@@ -120,13 +161,13 @@ final class VerifiedGroups {
   /** Null if the device has no ops of the group. It asks no node. */
   GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
-    return entry == null ? disk.state(chat) : entry.group.state();
+    return entry == null ? disk.state(chat) : entry.ops.group().state();
   }
 
   /** The ops that the device has. It asks no node. */
   History known(Hash chat) {
     Entry entry = memory.get(chat);
-    return entry == null ? disk.read(chat) : entry.group.history();
+    return entry == null ? disk.read(chat) : entry.ops.history();
   }
 
   /** Like {@link #read}, but fails if the node withholds ops. Use it to decide who gets a key. */
@@ -139,13 +180,17 @@ final class VerifiedGroups {
   private synchronized VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
     Entry before = memory.get(chat);
     // An op that was kept during the download stays, since a node can delay its answer.
-    List<MemberOp> kept = before == null ? List.of() : before.group.history().ops();
+    List<MemberOp> kept = before == null ? List.of() : before.ops.history().ops();
     History history = new History(kept, read.heads(), read.cursor()).with(read.ops());
     VerifiedGroup group =
-        before != null && before.group.history().equals(history)
-            ? before.group
+        before != null && before.ops.history().equals(history)
+            ? before.ops.group()
             : VerifiedGroup.of(history);
-    memory.put(chat, new Entry(group, readMs, group.history().isComplete()));
+    if (before == null) {
+      startLog(chat, known);
+    }
+    readers.noteMembers(chat, group.state());
+    memory.put(chat, new Entry(new KnownOps(group), readMs, group.history().isComplete()));
     if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
       disk.write(chat, group.history());
     }
@@ -154,6 +199,6 @@ final class VerifiedGroups {
 
   /** Makes the next {@link #find} ask the node. */
   void forget(Hash chat) {
-    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.group, 0, entry.isComplete));
+    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.ops, 0, entry.isComplete));
   }
 }

@@ -249,9 +249,12 @@ final class Removal {
         .toList();
   }
 
-  /** Adding somebody who is in already is no invitation, so only a member's origin counts. */
+  /**
+   * Adding somebody who is in already is no invitation. The first add counts too, since a change of
+   * role replaces a member's origin.
+   */
   private static List<Grant> entries(Membership user) {
-    return user.isMember() ? List.of(user.origin()) : user.grants();
+    return user.isMember() ? List.of(user.grants().get(0), user.origin()) : user.grants();
   }
 
   /**

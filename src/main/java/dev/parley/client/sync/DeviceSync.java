@@ -6,7 +6,6 @@ import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
-import dev.parley.client.GroupClientImpl;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.NodeList;
@@ -257,7 +256,7 @@ public final class DeviceSync {
   public void arrived(GroupChangeImpl change) {
     MemberOp op = change.op();
     Recipient group = new Recipient.Group(op.chat());
-    client.keepGroupOp(op);
+    boolean hasParents = client.keepGroupOp(op);
     if (!change.isOfNetwork()) {
       storage
           .chats()
@@ -271,9 +270,7 @@ public final class DeviceSync {
     }
     boolean isWanted =
         change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;
-    if (isWanted
-        && !new GroupClientImpl.History(client.knownGroupOps(op.chat()), List.of(op.key()), "")
-            .isComplete()) {
+    if (isWanted && !hasParents) {
       // The device can hand an op back only with its past. What it cannot get holds up no event.
       await(
           (change.isOfNetwork() ? client.keyChanges() : client.readGroup(op.chat()))

@@ -244,4 +244,21 @@ class LineChatTest {
     assertThat(refused.code()).isOne();
     assertThat(refused.err()).contains("ambiguous");
   }
+
+  @Test
+  void a_new_reader_of_the_open_group_is_reported_once() throws IOException {
+    String group = run("alice", "group", "create", "Crew").strip();
+    startChat();
+    keyboard.println("/open " + group);
+    keyboard.println("ahoy");
+    sees("you> ahoy");
+
+    run("alice", "group", "add", group, "Bob");
+    sees("you added");
+    keyboard.println("welcome");
+    sees("you> welcome");
+
+    quit();
+    assertThat(screen.toString()).doesNotContain("got access");
+  }
 }

@@ -80,6 +80,6 @@ class ForgedQuoteAttackTest {
             state.heads(),
             signed);
 
-    assertThat(GroupUpdate.of(unknown, state, List.of())).isEmpty();
+    assertThat(GroupUpdate.of(unknown, state, List.of(), false)).isEmpty();
   }
 }

@@ -18,7 +18,7 @@ public final class GroupUpdates {
     List<MemberOp> ops = client.encrypted().knownGroupOps(group);
     return ops.stream()
         .sorted(Comparator.comparingLong(MemberOp::hlc))
-        .flatMap(op -> GroupUpdate.of(op, state, ops).stream())
+        .flatMap(op -> GroupUpdate.of(op, state, ops, false).stream())
         .toList();
   }
 }

@@ -1,0 +1,62 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.GroupClientImpl.History;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The ops of one group in memory. Adding one takes constant time, since they are resolved on
+ * demand. Thread-safe.
+ */
+final class KnownOps {
+  private final Set<Hash> ids = ConcurrentHashMap.newKeySet();
+  private final List<MemberOp> appended = new ArrayList<>();
+  private History history;
+
+  /** Null if it is out of date. */
+  private VerifiedGroup group;
+
+  KnownOps(History history) {
+    this.history = history;
+    history.ops().forEach(op -> ids.add(op.key()));
+  }
+
+  KnownOps(VerifiedGroup group) {
+    this(group.history());
+    this.group = group;
+  }
+
+  /** Takes no lock, so an event loop may call it. */
+  boolean hasAll(List<Hash> ops) {
+    return ids.containsAll(ops);
+  }
+
+  /** Returns whether the op is new. */
+  synchronized boolean add(MemberOp op) {
+    if (!ids.add(op.key())) {
+      return false;
+    }
+    appended.add(op);
+    group = null;
+    return true;
+  }
+
+  synchronized History history() {
+    if (!appended.isEmpty()) {
+      history = history.with(appended);
+      appended.clear();
+    }
+    return history;
+  }
+
+  synchronized VerifiedGroup group() {
+    if (group == null) {
+      group = VerifiedGroup.of(history());
+    }
+    return group;
+  }
+}

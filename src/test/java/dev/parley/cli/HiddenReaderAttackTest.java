@@ -1,0 +1,193 @@
+package dev.parley.cli;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell.Result;
+import dev.parley.client.Author;
+import dev.parley.client.Change;
+import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.chat.GroupDetails;
+import dev.parley.client.chat.GroupUpdates;
+import dev.parley.client.network.Club;
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.TestNetwork;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Submission;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Attempts to add a reader whom a user of the terminal does not notice. */
+@Tag("slow")
+class HiddenReaderAttackTest {
+  private static final String PASSPHRASE = "secret";
+  private static final String NOTICE = " got access to this group";
+
+  @TempDir private Path directory;
+  private Club club;
+  private SigningKey adaKey;
+  private ChatClientImpl ada;
+  private Address dora;
+  private Address spy;
+
+  @BeforeEach
+  void start() {
+    club = new Club(directory.resolve("nodes"));
+    adaKey = club.network.addPerson(Role.ADMIN);
+    ada = club.chat(adaKey, Club.storage());
+    spy = club.person("Spy", Role.MEMBER).address();
+    dora = Address.parse(KeyFiles.create(directory.resolve("dora").toString(), PASSPHRASE));
+    await(ada.network().add(dora, Role.MEMBER));
+    notices("name Dora");
+  }
+
+  @AfterEach
+  void stop() {
+    club.close();
+  }
+
+  /** Runs a chat command as Dora, and returns its standard error. */
+  private String notices(String command) {
+    List<String> words = new ArrayList<>(List.of(("chat " + command).split(" ")));
+    words.addAll(
+        List.of(
+            "--key",
+            directory.resolve("dora").toString(),
+            "--node",
+            TestNetwork.url(club.network.first()).toString()));
+    Result result =
+        new Shell().environment("PARLEY_PASSPHRASE", PASSPHRASE).run(words.toArray(String[]::new));
+    assertThat(result.code()).as(result.err()).isZero();
+    return result.err();
+  }
+
+  private SigningKey nodeKey() throws IOException {
+    return SigningKey.of(HostKeyFile.load(club.network.data("first").resolve("node.key")).secret());
+  }
+
+  private Hash withDora(Hash group) {
+    await(ada.groups().add(group, dora, Role.MEMBER));
+    assertThat(notices("send " + group + " hello")).doesNotContain(NOTICE);
+    return group;
+  }
+
+  private Hash closedGroup(Map<Address, Role> members) {
+    return withDora(await(ada.groups().create(ChatKind.GROUP, "Board", members)).chat());
+  }
+
+  private Hash listedGroup() {
+    return withDora(
+        await(ada.network().createListed(ChatKind.GROUP, "Juniors", true, false)).chat());
+  }
+
+  /** Stores an op that is dated 40 days ago. */
+  private void backdate(SigningKey author, Hash group, Change change) {
+    GroupState state = await(ada.encrypted().readGroup(group));
+    long ts = club.clock.millis() - Duration.ofDays(40).toMillis();
+    MemberOp op =
+        new Author(author, 1, club.network.first().peerId())
+            .record(ts, signed -> change.toOp(group, state.group().kind(), state.heads(), signed));
+    club.network.ask(
+        Addresses.of(club.network.first().peerId()).writer(),
+        new Submission(List.of(op.stamped(Hlc.of(ts, 0))), Submission.Source.REPLICA, false));
+    await().until(() -> await(ada.encrypted().readGroup(group)).counting().contains(op.key()));
+  }
+
+  @Test
+  void a_backdated_add_is_reported_once() {
+    Hash group = closedGroup(Map.of());
+
+    backdate(adaKey, group, Change.add(spy, Role.MEMBER));
+
+    assertThat(notices("send " + group + " secret")).contains(spy + NOTICE);
+    assertThat(notices("read " + group)).doesNotContain(NOTICE);
+  }
+
+  @Test
+  void a_member_whose_removal_is_voided_is_reported() {
+    ChatClientImpl ben = club.person("Ben", Role.MEMBER);
+    Hash group = closedGroup(Map.of(ben.address(), Role.ADMIN, spy, Role.MEMBER));
+    await(ben.groups().remove(group, spy));
+    notices("send " + group + " alone");
+
+    await(ada.groups().send(await(ada.groups().prepareUndo(group, ben.address()))));
+
+    assertThat(notices("read " + group)).contains(spy + NOTICE);
+  }
+
+  @Test
+  void a_member_who_returns_through_the_roster_is_reported() {
+    Hash group = closedGroup(Map.of(spy, Role.MEMBER));
+    await(ada.network().removeAlone(spy));
+    notices("send " + group + " alone");
+
+    await(ada.network().add(spy, Role.MEMBER));
+
+    assertThat(notices("send " + group + " secret")).contains(spy + NOTICE);
+  }
+
+  @Test
+  void a_reader_whom_the_node_adds_and_removes_is_reported() throws IOException {
+    Hash group = listedGroup();
+
+    backdate(nodeKey(), group, Change.add(spy, Role.MEMBER));
+    backdate(nodeKey(), group, Change.remove(spy, Role.MEMBER));
+
+    assertThat(notices("read " + group)).contains(spy + NOTICE, "no longer");
+    assertThat(GroupUpdates.seenBy(ada, group))
+        .map(update -> update.describe(Address::toString))
+        .contains(spy + " was removed by the server.");
+  }
+
+  @Test
+  void the_node_cannot_change_the_title_timer_or_history_of_a_listed_group() throws IOException {
+    Hash group = listedGroup();
+    GroupDetails before = await(ada.group(group));
+    Terms terms = Terms.NONE.with(Term.TIMER, 60).with(Term.HISTORY, before.hasHistory() ? 0 : 1);
+
+    backdate(nodeKey(), group, Change.title("Mine").withTerms(terms));
+
+    assertThat(await(ada.group(group))).isEqualTo(before);
+  }
+
+  @Test
+  void an_accomplice_who_changes_his_own_role_is_still_listed_as_let_in() {
+    SigningKey thief = club.network.addPerson(Role.ADMIN);
+    SigningKey accomplice = SigningKey.random();
+
+    backdate(thief, club.network.id(), Change.add(accomplice.address(), Role.ADMIN));
+    backdate(accomplice, club.network.id(), Change.add(accomplice.address(), Role.MEMBER));
+
+    assertThat(await(ada.network().letInBy(thief.address()))).containsExactly(accomplice.address());
+  }
+
+  @Test
+  void an_undo_reverts_a_backdated_add() {
+    SigningKey ben = club.network.addPerson(Role.MEMBER);
+    Hash group = closedGroup(Map.of(ben.address(), Role.ADMIN));
+
+    backdate(ben, group, Change.add(spy, Role.MEMBER));
+
+    assertThat(await(ada.groups().prepareUndo(group, ben.address())).after().users())
+        .doesNotContainKey(spy);
+  }
+}
