@@ -812,11 +812,21 @@ export type Content =
   | { readonly type: 'moved'; readonly to: ChatId }
   /**
    * A membership change. `whom` is absent if it concerns the author. `joined`: the author came by a link, and `whom` is
-   * its maker; it is absent in a listed group.
+   * its maker; it is absent in a listed group. `gained_access` and `lost_access`: the author has become a reader, or is
+   * none any more, without an add or a removal by a person.
    */
   | {
       readonly type: 'member';
-      readonly change: 'created' | 'added' | 'joined' | 'removed' | 'left' | 'made_admin' | 'made_member';
+      readonly change:
+        | 'created'
+        | 'added'
+        | 'joined'
+        | 'removed'
+        | 'left'
+        | 'made_admin'
+        | 'made_member'
+        | 'gained_access'
+        | 'lost_access';
       readonly whom?: Person;
     }
   | { readonly type: 'title'; readonly title: string }
@@ -871,6 +881,8 @@ export interface Member {
   readonly since: Time;
   /** For somebody who came by a link, its maker. Who has joined a listed group has added themselves. */
   readonly addedBy: Person;
+  /** An admin has removed this member, who is back without a later add or a newer link. */
+  readonly hasReturned?: boolean;
   /** What the user may do with this member now. */
   readonly can: { readonly remove: boolean; readonly changeRole: boolean; readonly undo: boolean };
 }
@@ -1073,6 +1085,8 @@ export interface Groups {
    * Previews the removal of an admin that also reverts the admin's ops since `since`. Nothing changes before `apply`.
    */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
+  /** Clears `Member.hasReturned` on this device. */
+  keep(chat: ChatId, members: readonly Address[]): Promise<void>;
   rename(chat: ChatId, title: string): Promise<void>;
   /** At most 500 bytes; an empty one removes it. It is not encrypted. */
   setDescription(chat: ChatId, text: string): Promise<void>;
@@ -1095,5 +1109,8 @@ export interface Groups {
 export interface Undo {
   readonly back: readonly Person[];
   readonly gone: readonly Person[];
-  apply(): Promise<void>;
+  /** Everybody else whom the admin has let in. An op's date proves nothing, so the user decides about them. */
+  readonly staying: readonly Person[];
+  /** @param alsoRemoved some of `staying` */
+  apply(alsoRemoved?: readonly Address[]): Promise<void>;
 }

@@ -14,7 +14,7 @@ export interface Replacement extends NewAccount {
   readonly now: Person;
 }
 
-/** A person or a node that has got a role through an old account of the user, and still has it. */
+/** A person or a node that has got a role through an old account of the user, and is still in. */
 export interface Added {
   readonly person: Person;
   readonly role: Role | 'node';

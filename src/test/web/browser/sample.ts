@@ -578,7 +578,13 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       called('remove', who);
       changeMembers(id, members => members.filter(one => one.person.address !== who));
     },
-    undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
+    undo: async (_, who) => ({
+      back: [unnamed],
+      gone: [long],
+      staying: [noor],
+      apply: async () => called('undo', who),
+    }),
+    keep: async (_, who) => called('keep', ...who),
     setPicture: async (id, bytes) => change(id, { picture: pictureUrl(bytes) }),
     setHistory: async (id, isOn) => {
       change(id, { history: isOn });

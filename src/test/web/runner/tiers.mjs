@@ -9,6 +9,7 @@ const GATE = [
   'file-format',
   'forgeries',
   'group',
+  'group-log',
   'history-shrink',
   'invitations',
   'key-rules',

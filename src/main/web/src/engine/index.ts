@@ -124,6 +124,7 @@ export async function openParley(
       setRole: async (...args) => (await groups()).setRole(...args),
       remove: async (...args) => (await groups()).remove(...args),
       undo: async (...args) => (await groups()).undo(...args),
+      keep: async (...args) => (await groups()).keep(...args),
       rename: async (...args) => (await groups()).rename(...args),
       setDescription: async (...args) => (await groups()).setDescription(...args),
       setHistory: async (...args) => (await groups()).setHistory(...args),

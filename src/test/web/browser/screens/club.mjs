@@ -53,6 +53,23 @@ const askAdmin = question => page =>
     question,
   );
 
+/** Two removed members are back in the open group. */
+const twoReturn = page =>
+  page.evaluate(() => {
+    const { members, messages } = window.parley.opened.value;
+    const back = members.value.filter(({ person }) => !person.isMe).slice(-2);
+    members.value = members.value.map(one =>
+      back.includes(one) ? { ...one, hasReturned: true, can: { ...one.can, remove: true } } : one,
+    );
+    const lines = back.map(({ person: author }) => ({
+      id: author.address,
+      author,
+      time: Date.now(),
+      content: { type: 'member', change: 'gained_access' },
+    }));
+    messages.value = [...messages.value, ...lines];
+  });
+
 const asAdmin = inNetwork({ role: 'admin' });
 const three = ask('Noor Haddad', 'Tom', 'W'.repeat(64));
 
@@ -84,6 +101,7 @@ export default [
   ['old invitations', '', steps(chat('Rowing club'), askAdmin('links'), press('Turn off'), see('check it first'))],
   ['senior has left', '', steps(chat('Rowing club'), askAdmin('senior'), see('could still add people'))],
   ['no admin', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, see('no admin any more'))],
+  ['returned', '', steps(inNetwork(), chat('Rowing club'), twoReturn, see('is back in this group'))],
   ['carry on', '', steps(inNetwork(), chat('Rowing club'), losesAdmin, press('Carry on'), see('these new accounts'))],
   ['admin', '#operator', steps(ask('Noor Haddad', 'Tom'), admin(), namesake, see('with the same name'))],
   ['group of an admin', '#operator', steps(admin(), press('Boat repairs'), dialog)],

@@ -4,6 +4,8 @@ import { type GroupState, MAX_HEADS, membershipsOf, type Op, roleOf } from '../p
 import type { Change } from '../sync/op-sender';
 import { hlcAt } from '../protocol/records';
 import { resolve } from '../protocol/rules/resolve';
+import type { Group } from '../store/documents';
+import { receivedAt } from '../store/group-log';
 
 export interface UndoPlan {
   readonly removal: Change;
@@ -12,9 +14,9 @@ export interface UndoPlan {
   readonly after: GroupState;
 }
 
-/** Undefined if the admin was no member at that time. */
+/** Reverts the ops that this device has received since a time. Undefined if the admin was no member without them. */
 export function planUndo(
-  ops: readonly Op[],
+  group: Group,
   current: GroupState,
   self: Address,
   admin: Address,
@@ -26,9 +28,16 @@ export function planUndo(
       .filter(({ byLink, addedBy, role }) => byLink && addedBy === admin && role !== 'invitation')
       .map(({ add }) => add);
   const joins = new Set(joinsIn(current));
-  for (let from = BigInt(hlcAt(since)); ;) {
-    // The group without what the admin and the admin's links have signed since then, and without its descendants.
-    const kept = resolve(ops.filter(op => (op.author !== admin && !joins.has(op.op_id)) || BigInt(op.hlc) < from));
+  const { ops } = group;
+  const reverted = new Set(
+    ops.flatMap(({ op_id, author, hlc }) =>
+      (author === admin || joins.has(op_id)) && receivedAt(group, op_id, hlc) >= since ? op_id : [],
+    ),
+  );
+  const byId = new Map(ops.map(op => [op.op_id, op]));
+  for (;;) {
+    // The group without these ops of the admin and of the admin's links, and without their descendants.
+    const kept = resolve(ops.filter(({ op_id }) => !reverted.has(op_id)));
     if (!kept || !roleOf(kept, admin)) return undefined;
     // The removal ends the admin's links, and keeps only the joins that it is after.
     const ownJoins = membershipsOf(kept, admin).flatMap(({ byLink, add }) => (byLink ? add : []));
@@ -37,9 +46,11 @@ export function planUndo(
     const after = resolve([...ops, previewOp(removal, self, seen, now)]);
     if (!after) return undefined;
     // The removal must be after each add that would keep the admin in. Those that it makes void don't matter.
-    const later = membershipsOf(after, admin).find(one => one.until === undefined && one.from > from);
-    if (!later) return { removal, seen, after };
-    from = later.from;
+    const needed = new Set(membershipsOf(after, admin).flatMap(({ add, until }) => (until === undefined ? add : [])));
+    // The loop also visits what it adds.
+    for (const id of needed) byId.get(id)!.prev?.forEach(parent => needed.add(parent));
+    if (![...needed].some(id => reverted.has(id))) return { removal, seen, after };
+    needed.forEach(id => reverted.delete(id));
   }
 }
 

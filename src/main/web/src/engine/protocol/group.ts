@@ -69,6 +69,12 @@ export const MAX_HEADS = 16;
 
 export const membershipsOf = (state: GroupState, user: Address): readonly Membership[] => state.byUser.get(user) ?? [];
 
+/** Whether an op is authorized, or is a leave that ends a membership. */
+export const hasEffect = (state: GroupState, { op, op_id }: Op): boolean =>
+  state.counting.has(op_id) || (op === 'remove' && state.ends.has(op_id));
+
+export const isByNode = (op: Op, { listed, create }: GroupState): boolean => listed && op.author === create.author;
+
 /** A user's role at a time, or now; undefined if the user was not a member. */
 export function roleOf(state: GroupState, user: Address, at?: bigint): Role | undefined {
   const held = membershipsOf(state, user).filter(one =>

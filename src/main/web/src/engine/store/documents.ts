@@ -523,6 +523,42 @@ export interface Group {
   readonly withheld: boolean;
   /** The heads that the node reported last, as one text. */
   readonly heads?: string | undefined;
+  /** Absent until the ops can be resolved. */
+  readonly log?: GroupLog | undefined;
+}
+
+/** See `group-log.ts`. */
+export interface GroupLog {
+  /** The time of the first download; 0 if it is unknown. */
+  readonly since: Time;
+  /** The members when the ops were last resolved. */
+  readonly members: readonly Address[];
+  /** In the roster, the keys that were out of the network then. */
+  readonly out: readonly Address[];
+  /** By op id, in the order of their lines. */
+  readonly receipts: Readonly<Record<string, OpReceipt>>;
+  readonly access: readonly AccessChange[];
+  /** The members who are back despite a removal, until the user decides about them. */
+  readonly returned: readonly Address[];
+}
+
+interface LogEntry {
+  /** By the clock of this device. */
+  readonly received: Time;
+  /** The position of its line among the messages. */
+  readonly shown: Time;
+}
+
+/** An op has taken effect on this device for the first time. */
+export interface OpReceipt extends LogEntry {
+  /** Whether the op's target was a member before. */
+  readonly wasMember: boolean;
+}
+
+/** Somebody has become a reader, or is none any more, without a line of an op that says so. */
+export interface AccessChange extends LogEntry {
+  readonly user: Address;
+  readonly hasAccess: boolean;
 }
 
 /** A message that waits to be sent. */

@@ -6,6 +6,7 @@ import { isSigned } from '../protocol/rules/hand-back';
 import { MAX_OPS, resolved, withoutFlood } from '../protocol/rules/resolve';
 import { checkOp, require, signedOpOf, type WireOp } from '../protocol/wire';
 import type { Group } from '../store/documents';
+import { readUntil, withLoggedOps } from '../store/group-log';
 import { hasCode } from './node/api';
 import { isRemoval } from './node/problems';
 import type { Session } from './session';
@@ -24,6 +25,9 @@ const MAX_LISTING_NODES = 15;
 
 const hasSameListing = (one: Group, other: Group): boolean =>
   (['cursor', 'isCursorOld', 'withheld', 'heads'] as const).every(field => one[field] === other[field]);
+
+const hasSameIds = (ops: readonly Op[], others: readonly Op[]): boolean =>
+  ops.length === others.length && ops.every(({ op_id }, i) => op_id === others[i]!.op_id);
 
 export class Groups {
   private readonly fetching = new Map<ChatId, Promise<Group>>();
@@ -150,7 +154,7 @@ export class Groups {
 
   /** Stores the ops with valid signatures, and drops the others. A known op gets the node's stamp. */
   async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
-    const table = this.session.store.tables.group;
+    const { group: table, chat: chats } = this.session.store.tables;
     let group = await table.read(chat);
     const known = new Map(group?.ops.map(op => [op.op_id, op]));
     const isNews = ({ op_id: id, hlc }: WireOp): boolean => {
@@ -162,7 +166,11 @@ export class Groups {
     if (!group || proven.length > 0 || !hasSameListing(edit(group), group))
       group = await table.change(chat, (old = NOTHING) => {
         const all = new Map([...old.ops, ...proven].map(op => [op.op_id, op]));
-        return edit({ ...old, ops: [...all.values()] });
+        // The list in memory is resolved already.
+        const cached = table.at(chat).peek()?.ops;
+        const before = cached && hasSameIds(cached, old.ops) ? { ...old, ops: cached } : old;
+        const read = readUntil(chats.at(chat).peek());
+        return edit(withLoggedOps(chat, before, [...all.values()], this.session.env.now(), read));
       });
     await this.stored(chat);
     return group!;

@@ -4,8 +4,7 @@ import type { NetworkState } from './network';
 import type { Edit } from '../store/database';
 import { type Address, type ChatId, Refusal } from '../../model';
 import { Queue } from '../base/queue';
-import type { Op } from '../protocol/group';
-import { KeyChanges, successorIn } from '../protocol/rules/key-changes';
+import { type KeyChanges, keyChangesOf, successorIn } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
 import { isAddress, type WireOp } from '../protocol/wire';
 import type { Person } from '../store/documents';
@@ -17,15 +16,6 @@ import type { Session } from './session';
 
 const PAGE = 100;
 const MAX_PAGES = 100;
-
-const changes = new WeakMap<readonly Op[], KeyChanges>();
-
-/** Undefined if the ops cannot be resolved. */
-function changesOf(id: ChatId, ops: readonly Op[]): KeyChanges | undefined {
-  const state = resolved(ops);
-  if (state && !changes.has(ops)) changes.set(ops, new KeyChanges(id, state, ops));
-  return changes.get(ops);
-}
 
 export class Roster {
   /** Counts the events that may have changed the network's settings. */
@@ -119,7 +109,7 @@ export class Roster {
     if (!id) return {};
     if (!(await this.tables.group.read(id))?.cursor) await this.refresh();
     const { ops = [], cursor } = (await this.tables.group.read(id)) ?? {};
-    const changes = changesOf(id, ops);
+    const changes = keyChangesOf(id, ops);
     return changes ? { changes, cursor: cursor || undefined } : {};
   }
 
@@ -135,7 +125,7 @@ export class Roster {
     const { ops } = await this.groups.add(id, leaves);
     await (resolved(ops) ? this.derive(id) : this.believeNode(id));
     this.groups.require(id, ops);
-    return changesOf(id, ops)!;
+    return keyChangesOf(id, ops)!;
   }
 
   /** The leaves that name a successor. The roster's ops have only the first one of each key. */
@@ -166,7 +156,7 @@ export class Roster {
   /** Stores what follows from the ops on this device. */
   private async derive(id: ChatId): Promise<void> {
     const { ops = [] } = (await this.tables.group.read(id)) ?? {};
-    const changes = changesOf(id, ops);
+    const changes = keyChangesOf(id, ops);
     if (!changes) return;
     await this.storeMembers(
       id,

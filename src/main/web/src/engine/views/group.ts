@@ -1,16 +1,27 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, Chat, ChatId, Content, Member, Message, Replacement } from '../../model';
+import type { Address, Chat, ChatId, Content, Member, Message, Replacement, Time } from '../../model';
 import { lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import { timerIn } from '../protocol/conversation/chat-timer';
-import { type GroupState, membershipsOf, memberSince, membersOf, type Op } from '../protocol/group';
+import {
+  type GroupState,
+  hasEffect,
+  isByNode,
+  membershipsOf,
+  memberSince,
+  membersOf,
+  type Op,
+  roleOf,
+} from '../protocol/group';
 import { descriptionIn, pinsIn } from '../protocol/group-info';
 import { clean } from '../protocol/names';
 import { pictureChanges } from '../protocol/profile-picture';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import { addressIn, historyIn, Term } from '../protocol/terms';
+import type { AccessChange } from '../store/documents';
+import { admissionsOf, bannedJoins, isAboutMember } from '../store/group-log';
 import type { Groups } from '../sync/groups';
 import type { People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
@@ -19,13 +30,27 @@ import { isOwn, type Session } from '../sync/session';
 const MAX_NAMED = 256;
 const NO_RANK = Number.MAX_SAFE_INTEGER;
 
+/** An op with the position of its line, and whether its target was a member before. */
+interface OpEvent {
+  readonly op: Op;
+  readonly shown: Time;
+  readonly wasMember: boolean;
+}
+
 export class GroupView {
-  private readonly ops = computed(() => this.session.store.tables.group.get(this.chat)?.ops ?? []);
+  private readonly stored = computed(() => this.session.store.tables.group.get(this.chat));
+  private readonly ops = computed(() => this.stored.value?.ops ?? []);
+  private readonly roster = computed(() => {
+    const { group, network } = this.session.store.tables;
+    return group.get(network.get('current')?.roster?.id ?? '');
+  });
   private readonly state = computed(() => resolved(this.ops.value));
+  private readonly byId = computed(() => new Map(this.ops.value.map(op => [op.op_id, op])));
   /** The ops that count and have a title, oldest first. */
   private readonly titles = computed(() =>
     this.ops.value
       .filter(({ op, op_id }) => (op === 'create' || op === 'set_title') && this.state.value?.counting.has(op_id))
+      .filter(op => op.op === 'create' || !isByNode(op, this.state.value!))
       .sort((a, b) => compareHlc(a.hlc, b.hlc)),
   );
 
@@ -41,6 +66,7 @@ export class GroupView {
     const rank = (user: Address): number => ranks.get(user) ?? NO_RANK;
     const own = rank(this.session.self);
     const appointed = this.networkAdminsIn(state);
+    const returned = new Set(this.stored.value?.log?.returned);
     return [...membersOf(state)]
       .map(([user, role]): Member => {
         const person = this.people.at(user).value;
@@ -56,6 +82,7 @@ export class GroupView {
           ...(role === 'admin' && { rank: rank(user) }),
           since: Number(memberSince(state, user) >> 16n),
           addedBy: this.people.at(added.addedBy).value,
+          ...(returned.has(user) && { hasReturned: true }),
           can: { remove: power, changeRole: power, undo: power && role === 'admin' },
         };
       })
@@ -68,7 +95,8 @@ export class GroupView {
     if (!state) return [];
     const members = [...membersOf(state).keys()].slice(0, MAX_NAMED);
     const latest = state.memberships.slice(-MAX_NAMED).flatMap(({ user, addedBy }) => [user, addedBy]);
-    return [...new Set([...members, ...latest])];
+    const changed = this.accessChanges.value.slice(-MAX_NAMED).map(({ user }) => user);
+    return [...new Set([...members, ...latest, ...changed])];
   });
 
   readonly replacements: ReadonlySignal<readonly Replacement[]> = computed(() => {
@@ -92,6 +120,33 @@ export class GroupView {
 
   private readonly pictureLines = computed(() => pictureChanges(this.titles.value));
 
+  /** The ops of the first download, and those that have taken effect since. */
+  private readonly opEvents = computed<readonly OpEvent[]>(() => {
+    const state = this.state.value;
+    if (!state) return [];
+    const receipts = this.stored.value!.log?.receipts ?? {};
+    const logged = Object.entries(receipts).flatMap(([id, receipt]) => {
+      const op = this.byId.value.get(id);
+      // Who has come or gone stays on record when the op is voided: it has decided who could read.
+      const changedReaders = op && isAboutMember(op) && receipt.wasMember === (op.op === 'remove');
+      return op && (changedReaders || hasEffect(state, op)) ? { op, ...receipt } : [];
+    });
+    return [
+      ...this.firstDownload(
+        state,
+        this.ops.value.filter(({ op_id }) => !receipts[op_id]),
+      ),
+      ...logged,
+    ];
+  });
+
+  private readonly accessChanges = computed<readonly AccessChange[]>(() => {
+    const [stored, state] = [this.stored.value, this.state.value];
+    if (!stored || !state) return [];
+    const admissions = admissionsOf(stored, state, this.roster.value?.log?.access ?? []);
+    return [...(stored.log?.access ?? []), ...admissions].filter(({ user }) => !isOwn(this.session, user));
+  });
+
   constructor(
     private readonly session: Session,
     private readonly people: People,
@@ -113,8 +168,7 @@ export class GroupView {
 
   /** Whether the node that has created a listed group is still in the network, as far as this device knows. */
   private hasNode({ create }: GroupState): boolean {
-    const { group, network } = this.session.store.tables;
-    const ops = group.get(network.get('current')?.roster?.id ?? '')?.ops;
+    const ops = this.roster.value?.ops;
     const roster = ops && resolved(ops);
     return (
       roster?.grants.some(
@@ -134,60 +188,98 @@ export class GroupView {
     );
   }
 
-  /** Whether an op changed the members or the pins before the user first came in. A newcomer need not read that. */
-  private isBeforeUser(state: GroupState): (op: Op) => boolean {
+  /**
+   * Only timestamps can order the ops of the first download. A newcomer need not read the changes of members and pins from
+   * before her own arrival: the list of members has their result.
+   */
+  private firstDownload(state: GroupState, ops: readonly Op[]): OpEvent[] {
     const keys = [this.session.self, ...this.successors.former.value];
     const [first = 0n] = keys
       .flatMap(key => membershipsOf(state, key).map(({ from }) => from))
       .sort((a, b) => Number(a - b));
-    return ({ op, target, hlc }) =>
+    const isBeforeUser = ({ op, target, hlc }: Op): boolean =>
       ['add', 'remove', 'configure'].includes(op) && BigInt(hlc) < first && !keys.includes(target);
+    const banned = bannedJoins(state, this.ops.value);
+    const founding = membershipsOf(state, founderOf(state) ?? '');
+    const isFounding = (op: Op): boolean =>
+      isByNode(op, state) &&
+      op.op === 'add' &&
+      op.target === founderOf(state) &&
+      founding.every(({ from }) => from >= BigInt(op.hlc));
+    return ops
+      .filter(op => hasEffect(state, op) && !isBeforeUser(op) && !isFounding(op) && !banned.has(op.op_id))
+      .map(op => ({
+        op,
+        shown: timeOf(op.hlc),
+        wasMember: roleOf(state, op.target, BigInt(op.hlc) - 1n) !== undefined,
+      }));
   }
 
   /** The group's events from a message on; all events if the window includes the beginning. */
   events(from: string | undefined, isBeginning: boolean, until: string | undefined): Message[] {
     const state = this.state.value;
     if (!state) return [];
-    const since = isBeginning ? '0' : (from ?? '0');
-    const isBeforeUser = this.isBeforeUser(state);
-    return this.ops.value
-      .filter(({ op, op_id }) => state.counting.has(op_id) || (op === 'remove' && state.ends.has(op_id)))
-      .filter(op => compareHlc(op.hlc, since) >= 0 && !isBeforeUser(op))
-      .filter(op => until === undefined || compareHlc(op.hlc, until) <= 0)
-      .flatMap(op => this.show(op, state));
+    const [first, last] = [isBeginning ? 0 : timeOf(from ?? '0'), until === undefined ? Infinity : timeOf(until)];
+    const isInWindow = ({ shown }: { shown: Time }): boolean => first <= shown && shown <= last;
+    return [
+      ...this.opEvents.value.filter(isInWindow).flatMap(event => this.show(event, state)),
+      ...this.accessChanges.value.filter(isInWindow).map(({ user, hasAccess, shown }) => {
+        const change = hasAccess ? 'gained_access' : 'lost_access';
+        return this.line(`${change}-${user}-${shown}`, user, shown, { type: 'member', change });
+      }),
+    ];
   }
 
-  private show(op: Op, state: GroupState): Message[] {
+  private line(id: string, actor: Address, time: Time, content: Content): Message {
+    return {
+      id,
+      author: this.people.at(actor).value,
+      own: isOwn(this.session, actor),
+      time,
+      content,
+      encrypted: false,
+    };
+  }
+
+  /** Of a node's ops in its listed group, only the create and the changes of readers get a line. */
+  private isUpkeep({ op: { op, target, author }, wasMember }: OpEvent, state: GroupState): boolean {
+    if (op === 'create') return founderOf(state) === undefined;
+    if (op === 'add') return wasMember || target === author;
+    if (op !== 'remove' || !wasMember || isOwn(this.session, target)) return true;
+    // The join of the new key has the line.
+    return this.successors
+      .chain(target)
+      .slice(1)
+      .some(key => state.byUser.has(key));
+  }
+
+  private show(event: OpEvent, state: GroupState): Message[] {
+    const { op, shown, wasMember } = event;
     if (isLimited(op.role) || op.op === 'purge') return [];
-    if (isByNode(op, state) && !isNews(op, state)) return [];
-    if (op.op === 'configure') return this.configured(op);
+    if (isByNode(op, state) && this.isUpkeep(event, state)) return [];
+    if (isByNode(op, state) && op.op === 'remove')
+      return [this.line(op.op_id, op.target, shown, { type: 'member', change: 'lost_access' })];
+    if (op.op === 'configure') return this.configured(event);
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     // A device that has found its join lost joins again, and then the first join comes back too.
-    if (linkJoinOf(op, state) && wasMember(op, state)) return [];
+    if (wasMember && op.role === 'member' && this.linkMakerOf(op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
     // A new group says only what is on.
     if (op.op === 'create' ? seconds : seconds !== undefined) settings.push({ type: 'timer', seconds: seconds! });
     if (op.op === 'create' ? isOn : isOn !== undefined) settings.push({ type: 'history', isOn: isOn! });
-    const line = this.lineOf(op, state);
+    const line = this.lineOf(event, state);
     const lines = settings.map(content => ({ ...line, id: `${content.type}-${op.op_id}`, content }));
     return settings.length > 0 && this.keepsTitle(op) ? lines : [line, ...lines];
   }
 
   /** A configure without terms only names other ops, and has no line. */
-  private configured(op: Op): Message[] {
+  private configured({ op, shown }: OpEvent): Message[] {
     const types = [
       ...(descriptionIn(op) === undefined ? [] : ['description' as const]),
       ...(pinsIn(op) ? ['pins' as const] : []),
     ];
-    return types.map(type => ({
-      id: `${type}-${op.op_id}`,
-      author: this.people.at(op.author).value,
-      own: isOwn(this.session, op.author),
-      time: timeOf(op.hlc),
-      content: { type },
-      encrypted: false,
-    }));
+    return types.map(type => this.line(`${type}-${op.op_id}`, op.author, shown, { type }));
   }
 
   private mayBeReplaced(key: Address): boolean {
@@ -206,8 +298,8 @@ export class GroupView {
   }
 
   /** The key in whose place an op has put its target. */
-  private replacedBy({ op, hlc, target }: Op, state: GroupState): Address | undefined {
-    if (op !== 'add' || membershipsOf(state, target).some(({ from }) => from < BigInt(hlc))) return undefined;
+  private replacedBy({ op: { op, target }, wasMember }: OpEvent, state: GroupState): Address | undefined {
+    if (op !== 'add' || wasMember) return undefined;
     const { replaced } = this.successors;
     return replaced.value.findLast(old => state.byUser.has(old) && this.successors.chain(old).indexOf(target) > 0);
   }
@@ -218,9 +310,17 @@ export class GroupView {
     return this.titles.value.findLast(one => compareHlc(one.hlc, hlc) < 0)?.title === title;
   }
 
-  private lineOf(op: Op, state: GroupState): Message {
-    const old = this.replacedBy(op, state);
-    const addedBy = isByNode(op, state) && op.op === 'add' ? op.target : linkJoinOf(op, state)?.addedBy;
+  /** The maker of the link that has signed a join, even if the join is void now. */
+  private linkMakerOf({ op, author, prev = [] }: Op): Address | undefined {
+    const link = op === 'add' && prev.length === 1 ? this.byId.value.get(prev[0]!) : undefined;
+    return link?.role === 'invitation' && link.target === author ? link.author : undefined;
+  }
+
+  private lineOf(event: OpEvent, state: GroupState): Message {
+    const { op, shown } = event;
+    const old = this.replacedBy(event, state);
+    const inviter = isByNode(op, state) && op.op === 'add' ? op.author : this.linkMakerOf(op);
+    const addedBy = state.listed && inviter === state.create.author ? op.target : inviter;
     // Nobody lets people into a listed group: they come by themselves.
     const by = addedBy ?? op.author;
     const whom = by === op.target || op.author === old ? undefined : this.people.at(by).value;
@@ -228,42 +328,21 @@ export class GroupView {
       ? { type: 'new_account', ...(whom && { addedBy: whom }) }
       : addedBy
         ? { type: 'member', change: 'joined', ...(whom && { whom }) }
-        : this.contentOf(op, state);
+        : this.contentOf(op, event.wasMember);
     const actor = addedBy || old ? op.target : isByNode(op, state) ? founderOf(state)! : op.author;
-    const author = this.people.at(actor).value;
-    return { id: op.op_id, author, own: isOwn(this.session, actor), time: timeOf(op.hlc), content, encrypted: false };
+    return this.line(op.op_id, actor, shown, content);
   }
 
-  private contentOf({ op, op_id, author, target, role, title, hlc }: Op, state: GroupState): Content {
+  private contentOf({ op, op_id, author, target, role, title }: Op, wasMember: boolean): Content {
     if (op === 'set_title') return this.pictureLines.value.get(op_id) ?? { type: 'title', title: clean(title ?? '') };
     if (op === 'create') return { type: 'member', change: 'created' };
     const himself = author === target;
     const whom = himself ? {} : { whom: this.people.at(target).value };
     if (op === 'remove') return { type: 'member', change: himself ? 'left' : 'removed', ...whom };
-    if (!wasMember({ target, hlc }, state)) return { type: 'member', change: 'added', ...whom };
+    if (!wasMember) return { type: 'member', change: 'added', ...whom };
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }
 }
 
-const isByNode = (op: Op, { listed, create }: GroupState): boolean => listed && op.author === create.author;
-
 /** The member who has asked the node for a listed group. The first group of a network has none. */
 const founderOf = ({ create }: GroupState): Address | undefined => addressIn(create, Term.inviter);
-
-/** Of a node's ops in its listed group, only the create and the add of somebody new get a line. */
-function isNews(op: Op, state: GroupState): boolean {
-  const founder = founderOf(state);
-  if (op.op === 'create') return founder !== undefined;
-  const adds = membershipsOf(state, op.target);
-  const isFounding = op.target === founder && adds.length > 0 && adds.every(({ from }) => from >= BigInt(op.hlc));
-  return op.op === 'add' && adds.length > 0 && !isFounding && !wasMember(op, state);
-}
-
-const linkJoinOf = (op: Op, state: GroupState) =>
-  membershipsOf(state, op.target).find(({ add, byLink }) => byLink && add === op.op_id);
-
-/** Whether the target of an op was a member already. */
-function wasMember({ target, hlc }: Pick<Op, 'target' | 'hlc'>, state: GroupState): boolean {
-  const time = BigInt(hlc);
-  return membershipsOf(state, target).some(one => one.from < time && (one.until === undefined || one.until >= time));
-}

@@ -37,8 +37,8 @@ export class OpenChat {
     if (chat.markedUnread)
       session.background(session.store.tables.chat.change(id, old => old && { ...old, markedUnread: false }));
     if (chat.kind !== 'dm') await session.store.tables.group.read(id);
-    // Only the roster's ops say whether the node of a listed group is still there.
-    const roster = chat.listed && session.store.tables.network.at('current').peek()?.roster;
+    // Only the roster's ops say whether the node of a listed group is still there, and who has become a reader.
+    const roster = !chat.peer && session.store.tables.network.at('current').peek()?.roster;
     if (roster) session.background(session.store.tables.group.read(roster.id));
     const group = chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, successors, id);
     const isContinued = successors.earlier(id).peek().length > 0;

@@ -23,6 +23,7 @@ import { searchedChat } from './search-state';
 
 const NewAccountPrompt = lazy(async () => (await import('../lost/prompts')).NewAccountPrompt);
 const DepartedPrompt = lazy(async () => (await import('../lost/prompts')).DepartedPrompt);
+const ReturnedPrompt = lazy(async () => (await import('../lost/prompts')).ReturnedPrompt);
 const CarryOnStrip = lazy(async () => (await import('./carry-on')).CarryOnStrip);
 const PinBar = lazy(async () => (await import('../pins/pin-bar')).PinBar);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
@@ -70,6 +71,11 @@ const Pins = ({ chat }: { chat: Chat }) => chat.pins.value.length > 0 && <PinBar
 function Prompts({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const { newAccount, role, listed } = chat.conversation.value;
+  const returned = chat.members.value.flatMap(({ person, hasReturned, can }) =>
+    hasReturned && can.remove ? person : [],
+  );
+  if (returned[0] && !isOutside(parley))
+    return <ReturnedPrompt key={returned[0].address} chat={chat} people={returned} />;
   const change = newAccount ?? chat.replacements.value[0];
   if (change) return <NewAccountPrompt key={change.before.address + change.now?.address} chat={chat} change={change} />;
   if (role !== 'admin' || listed || isOutside(parley) || isRequest(parley, chat.id)) return null;

@@ -63,7 +63,7 @@ export const isWritten = ({ content }: Message): boolean => isBubble(content) ||
 const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
 
 const isComing = ({ own, content }: Message): boolean =>
-  !own && content.type === 'member' && (content.change === 'joined' || content.change === 'left');
+  !own && content.type === 'member' && ['joined', 'left', 'lost_access'].includes(content.change);
 
 function endsWithComing(entries: readonly Entry[]): boolean {
   const last = entries.at(-1);

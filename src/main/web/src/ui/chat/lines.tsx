@@ -94,7 +94,7 @@ export function EventLine({ context, message }: { context: MessageContext; messa
 export function ComingsLine({ id, messages }: { id: string; messages: readonly Message[] }): JSX.Element {
   const sentence = (change: 'joined' | 'left'): ComponentChildren => {
     const authors = messages.flatMap(({ author, content }) =>
-      content.type === 'member' && content.change === change ? author : [],
+      content.type === 'member' && (content.change === 'joined') === (change === 'joined') ? author : [],
     );
     const people = [...new Map(authors.map(person => [person.address, person])).values()];
     const text = t(`comings.${change}`, { names: ELEMENT, count: people.length });

@@ -1,14 +1,15 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Chat, Person, Problem, Undo } from '../../model';
+import type { Address, Chat, Person, Problem, Undo } from '../../model';
 import { Confirm } from '../components/confirm';
 import { Field } from '../components/field';
 import { Card, Row } from '../components/row';
+import { CheckRow } from '../components/switch';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { names } from '../shared/descriptions';
 import { problemOf, reportUnexpected } from '../shared/errors';
-import { nameOf } from '../shared/person';
+import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { todayValue } from '../shared/time';
 
@@ -33,6 +34,7 @@ interface Props {
 export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
   const { groups } = useParley();
   const [day, setDay] = useState(todayValue);
+  const [ticked, setTicked] = useState<readonly Address[]>([]);
   const [preview, setPreview] = useState<{ day: string; undo?: Undo; problem?: Problem }>();
   useEffect(() => {
     const since = new Date(`${day}T00:00`).getTime();
@@ -53,7 +55,7 @@ export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
       action={t('revert.action')}
       danger
       disabled={!undo}
-      onConfirm={() => undo!.apply()}
+      onConfirm={() => undo!.apply(ticked)}
       onClose={onClose}
     >
       <Field type="date" label={t('revert.since')} max={todayValue()} value={day} onInput={setDay} />
@@ -65,6 +67,18 @@ export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
           </Card>
         )}
       </div>
+      {undo && undo.staying.length > 0 && (
+        <Card label={t('revert.staying')} hint={t('revert.staying.hint')}>
+          {undo.staying.map(one => (
+            <CheckRow
+              key={one.address}
+              label={<Name person={one} />}
+              checked={ticked.includes(one.address)}
+              onChange={on => setTicked(on ? [...ticked, one.address] : ticked.filter(other => other !== one.address))}
+            />
+          ))}
+        </Card>
+      )}
       <ErrorMessage of={problem ?? null} />
     </Confirm>
   );

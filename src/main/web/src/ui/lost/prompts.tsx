@@ -4,7 +4,7 @@ import { Button } from '../components/button';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { useParley } from '../shared/context';
-import { describeConfirmation } from '../shared/descriptions';
+import { describeConfirmation, someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { replace } from '../shared/route';
 import { t } from '../shared/texts';
@@ -26,7 +26,7 @@ export function NewAccountPrompt({ chat, change }: { chat: Chat; change: NewAcco
   return (
     <Prompt
       text={`${t('they.newAccount', { author: name })} ${describeConfirmation(confirmedBy, me.value?.address)}`}
-      action={{ label: t(isDialog ? 'newAccount.accept' : 'newAccount.replace'), run: agree }}
+      actions={[{ label: t(isDialog ? 'newAccount.accept' : 'newAccount.replace'), run: agree }]}
     >
       {now.name && now.name !== before.name && `${t('newAccount.named', { name: nameOf(now) })} `}
       {t(isDialog ? 'newAccount.dialog' : 'newAccount.group', { name })}
@@ -40,27 +40,51 @@ export function DepartedPrompt({ chat, person }: { chat: Chat; person: Person })
   return (
     <Prompt
       text={t('departed', { name: nameOf(person) })}
-      action={{ label: t('departed.remove'), run: () => groups.remove(chat.id, person.address) }}
+      actions={[{ label: t('departed.remove'), run: () => groups.remove(chat.id, person.address) }]}
     >
       {t('departed.text')}
     </Prompt>
   );
 }
 
+/** Asks an admin about the first of the members who are back despite a removal. */
+export function ReturnedPrompt({ chat, people }: { chat: Chat; people: readonly Person[] }): JSX.Element {
+  const { groups } = useParley();
+  const addresses = people.map(({ address }) => address);
+  const actions = [
+    { label: t('returned.remove'), run: () => groups.remove(chat.id, addresses[0]!) },
+    { label: t('returned.keep'), run: () => groups.keep(chat.id, addresses.slice(0, 1)) },
+  ];
+  const keepAll = { label: t('returned.keepAll'), run: () => groups.keep(chat.id, addresses) };
+  return (
+    <Prompt
+      text={t('returned', { name: nameOf(people[0]!) })}
+      actions={people.length > 1 ? [...actions, keepAll] : actions}
+    >
+      {t('returned.text')} {people.length > 1 && t('returned.others', { names: someNames(people.slice(1)) })}
+    </Prompt>
+  );
+}
+
+interface Action {
+  readonly label: string;
+  run(): Promise<void>;
+}
+
 interface Props {
   text: string;
-  action?: { readonly label: string; run(): Promise<void> };
+  actions?: readonly Action[];
   /** The small print. */
   children?: ComponentChildren;
 }
 
-function Prompt({ text, action, children }: Props): JSX.Element {
+function Prompt({ text, actions = [], children }: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   const clickable = useClickGuard();
-  const agree = (): void => {
+  const agree = (action: Action): void => {
     // The button is about to disappear.
     document.querySelector<HTMLElement>('.log')?.focus();
-    void run(action!.run);
+    void run(action.run);
   };
   return (
     <div class="request-bar stack">
@@ -69,10 +93,14 @@ function Prompt({ text, action, children }: Props): JSX.Element {
         {children && <small>{children}</small>}
       </div>
       <ErrorMessage of={problem} />
-      {action && (
-        <Button look="soft" disabled={busy || !clickable} onClick={agree}>
-          {action.label}
-        </Button>
+      {actions.length > 0 && (
+        <div class="button-pair">
+          {actions.map(action => (
+            <Button key={action.label} look="soft" disabled={busy || !clickable} onClick={() => agree(action)}>
+              {action.label}
+            </Button>
+          ))}
+        </div>
       )}
     </div>
   );

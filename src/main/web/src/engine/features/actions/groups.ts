@@ -181,19 +181,39 @@ export class GroupActions implements Model {
 
   async undo(chat: ChatId, admin: Address, since: Time): Promise<Undo> {
     const { groups, people, session } = this.present;
-    const { ops } = await groups.refresh(chat);
-    const now = resolved(ops);
-    const plan = now && planUndo(ops, now, session.self, admin, since, session.env.now());
+    const group = await groups.refresh(chat);
+    const now = resolved(group.ops);
+    const plan = now && planUndo(group, now, session.self, admin, since, session.env.now());
     if (!plan) throw new Refusal({ code: 'group_changed' });
     const { removal, seen, after } = plan;
     const [before, then] = [now, after].map(membersOf);
     const missingIn = (some: ReadonlyMap<Address, Role>, all: ReadonlyMap<Address, Role>) =>
       [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
+    const back = missingIn(before!, then!);
+    const irremovable = after.admins.slice(0, after.admins.indexOf(session.self) + 1);
+    const letIn = new Set(after.memberships.flatMap(({ user, addedBy }) => (addedBy === admin ? user : [])));
+    const staying = [...letIn].filter(user => then!.has(user) && !irremovable.includes(user));
     return {
-      back: missingIn(before!, then!),
+      back,
       gone: missingIn(then!, before!),
-      apply: () => this.write(() => this.writer.send(chat, [removal], seen, true)),
+      staying: staying.map(user => people.at(user).peek()),
+      apply: async (alsoRemoved = []) => {
+        await this.write(() => this.writer.send(chat, [removal], seen, true));
+        await this.keep(
+          chat,
+          back.map(({ address }) => address),
+        );
+        for (const user of alsoRemoved) if (staying.includes(user)) await this.remove(chat, user);
+      },
     };
+  }
+
+  async keep(chat: ChatId, members: readonly Address[]): Promise<void> {
+    await this.present.session.store.tables.group.change(chat, old =>
+      old?.log
+        ? { ...old, log: { ...old.log, returned: old.log.returned.filter(user => !members.includes(user)) } }
+        : old,
+    );
   }
 
   async recreate(chat: ChatId, without: readonly Address[], also: readonly Address[] = []): Promise<ChatId> {

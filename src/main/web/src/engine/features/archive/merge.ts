@@ -13,6 +13,7 @@ import { require } from '../../protocol/wire';
 import { withCovered } from '../../store/coverage';
 import { changeDocument, type Edit, type Found } from '../../store/database';
 import type { DocumentType, Message } from '../../store/documents';
+import { withLoggedOps } from '../../store/group-log';
 import { LIST } from '../../store/held';
 import { Update } from '../../store/messages/update';
 import { Rows } from '../../store/rows';
@@ -89,7 +90,12 @@ export class Merge {
         this.states.delete(record.chat);
         return this.change('group', record.chat, (old = { ops: [], cursor: '', withheld: false }) => {
           const ids = new Set(old.ops.map(op => op.op_id));
-          return { ...old, ops: [...old.ops, ...record.ops.filter(op => !ids.has(op.op_id) && ids.add(op.op_id))] };
+          const ops = [...old.ops, ...record.ops.filter(op => !ids.has(op.op_id) && ids.add(op.op_id))];
+          const now = this.store.env.now();
+          // Without a log, the archive is the first download.
+          return old.log && ops.length > old.ops.length
+            ? withLoggedOps(record.chat, old, ops, now, now)
+            : { ...old, ops };
         });
       case 'keys':
         return this.addKeys(record.chat, record.keys);

@@ -1,29 +1,28 @@
 /** Whom the user's former keys have let in or promoted. A lock-out removes none of them. */
-import type { Address, Conversation, Time } from '../../../model';
+import type { Address, Conversation } from '../../../model';
 import type { Added } from '../../../succession';
 import { tolerate } from '../../base/errors';
-import { DAY } from '../../base/time';
-import type { Grant, GroupState } from '../../protocol/group';
-import { timeOf } from '../../protocol/records';
+import { type Grant, type GroupState, roleOf } from '../../protocol/group';
 import { resolved } from '../../protocol/rules/resolve';
+import { receivedAt } from '../../store/group-log';
 import type { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
 import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
 import type { Successors } from './successors';
 
-const RECENT_MS = 30 * DAY;
-const MAX_LISTED = 256;
+/** The most people whose names are fetched. */
+const MAX_NAMED = 256;
 
-/** What some keys have recently granted to others and is still in force: one grant for each, the highest. */
-function grantsBy(state: GroupState, keys: readonly Address[], self: Address, now: Time): Grant[] {
-  const toOthers = state.grants.filter(
-    ({ user, until }) => user !== self && !keys.includes(user) && until === undefined,
-  );
-  const recent = toOthers
-    .filter(({ addedBy, from }) => keys.includes(addedBy) && now - timeOf(String(from)) < RECENT_MS)
-    .sort((a, b) => Number(a.role === 'admin') - Number(b.role === 'admin') || Number(a.from - b.from));
-  return [...new Map(recent.map(grant => [grant.user, grant])).values()];
+/** The grants of some keys to others who are still in: the last one for each, with the present role. */
+function grantsBy(state: GroupState, keys: readonly Address[], self: Address): Grant[] {
+  const grants = state.grants
+    .filter(({ user, addedBy }) => keys.includes(addedBy) && user !== self && !keys.includes(user))
+    .flatMap(grant => {
+      const role = grant.role === 'node' && grant.until === undefined ? grant.role : roleOf(state, grant.user);
+      return role ? { ...grant, role } : [];
+    });
+  return [...new Map(grants.map(grant => [grant.user, grant])).values()];
 }
 
 export interface AddedParts {
@@ -42,12 +41,13 @@ export async function addedByFormerKeys(parts: AddedParts, chats: readonly Conve
   await groups.fetchRoster(roster).catch(tolerate(session.env));
   const found = [];
   for (const chat of [undefined, ...chats]) {
-    const state = resolved((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
-    const grants = state ? grantsBy(state, successors.former.peek(), session.self, session.env.now()) : [];
-    for (const { user: address, role, from } of grants)
-      if (role !== 'invitation') found.push({ address, role, chat, since: timeOf(String(from)) });
+    const group = await session.store.tables.group.read(chat?.id ?? roster);
+    const state = group && resolved(group.ops);
+    const grants = state ? grantsBy(state, successors.former.peek(), session.self) : [];
+    for (const { user: address, role, add, from } of grants)
+      if (role !== 'invitation') found.push({ address, role, chat, since: receivedAt(group!, add, from) });
   }
-  const listed = found.sort((a, b) => b.since - a.since).slice(0, MAX_LISTED);
-  await people.askAll(listed.map(({ address }) => address)).catch(tolerate(session.env));
+  const listed = found.sort((a, b) => b.since - a.since);
+  await people.askAll(listed.slice(0, MAX_NAMED).map(({ address }) => address)).catch(tolerate(session.env));
   return listed.map(({ address, ...rest }) => ({ person: people.at(address).peek(), ...rest }));
 }

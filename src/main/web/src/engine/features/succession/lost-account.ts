@@ -25,7 +25,11 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
     earlier.add(old);
   const keys = [key, ...changes.followersOf(key)];
   const others = keys.flatMap(one => changes.letInBy(one)).filter(one => !keys.includes(one));
-  const letIn = (await Directory.of(parts).removable(others)).sort((a, b) => b.since_ts - a.since_ts);
+  const { log } = (await parts.session.store.tables.group.read(parts.roster.id!)) ?? {};
+  const admitted = new Map(log?.access.map(({ user, received }) => [user, received]));
+  const letIn = (await Directory.of(parts).removable(others))
+    .map(({ address, since_ts }) => ({ address, since: admitted.get(address) ?? since_ts }))
+    .sort((a, b) => b.since - a.since);
   const named = [...earlier, ...keys, ...letIn.map(({ address }) => address)];
   await parts.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(parts.session.env));
   const person = (address: Address) => parts.people.at(address).peek();
@@ -34,7 +38,7 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
     wasAdmin: keys.some(one => changes.wasAdmin(one)),
     returnsAsAdmin: changes.endedAsAdmin(key),
     followers: keys.filter(one => one !== key && changes.isMember(one)).map(person),
-    letIn: letIn.map(({ address, since_ts: since }) => ({ person: person(address), since })),
+    letIn: letIn.map(({ address, since }) => ({ person: person(address), since })),
   };
 }
 
@@ -44,8 +48,8 @@ export async function undoLost(parts: LostAccountParts, key: Address, since: Tim
   const { id } = parts.network.roster!;
   const changes = await parts.roster.verify();
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
-    const { ops } = await groups.fetchRoster(id);
-    const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since, session.env.now());
-    if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { known: ops, undo: true });
+    const roster = await groups.fetchRoster(id);
+    const plan = planUndo(roster, groups.require(id, roster.ops), session.self, admin, since, session.env.now());
+    if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { known: roster.ops, undo: true });
   }
 }

@@ -9,6 +9,7 @@ import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../
 import { isLimited, timeOf } from '../records';
 import { isSignedBy } from '../signing';
 import { addressIn, hasFlag, limitIn, readTerms, Term } from '../terms';
+import { resolved } from './resolve';
 
 export interface Succession {
   /** Absent if no claim is believed. */
@@ -191,8 +192,16 @@ export class KeyChanges {
     return this.state.grants
       .filter(({ signer, addedBy }) => signer === key || addedBy === key)
       .flatMap(grant => (grant.role === 'invitation' ? (this.joins.get(grant.add) ?? []) : grant))
-      .filter(({ user, role, from }) => !isLimited(role) && !roleOf(this.state, user, from - 1n))
+      .filter(grant => !isLimited(grant.role) && !this.isRoleChange(grant))
       .flatMap(({ user }) => [user, ...this.followersOf(user)]);
+  }
+
+  /** Whether a more senior add had already made the user a member, and no removal lies between. It uses no dates. */
+  private isRoleChange(grant: Grant): boolean {
+    const adds: readonly Grant[] = membershipsOf(this.state, grant.user);
+    return adds
+      .slice(0, adds.indexOf(grant))
+      .some(({ endedBy }) => !endedBy || endedBy === grant.endedBy || endedBy.op_id === grant.add);
   }
 
   /**
@@ -276,4 +285,13 @@ export class KeyChanges {
     const believed = this.nextOf(key);
     return { ...believed, rivals: this.followersOf(key, believed.next), time: this.timeOut(key) };
   }
+}
+
+const cached = new WeakMap<readonly Op[], KeyChanges>();
+
+/** Computed once for each list of ops; undefined if they cannot be resolved. */
+export function keyChangesOf(network: ChatId, ops: readonly Op[]): KeyChanges | undefined {
+  const state = resolved(ops);
+  if (state && !cached.has(ops)) cached.set(ops, new KeyChanges(network, state, ops));
+  return cached.get(ops);
 }

@@ -42,18 +42,19 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   memberships.forEach(one => append(byUser, one.user, one));
   const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
   const covered = graph.pastOf(byAdmins);
-  const titled = ops[byAdmins.findLast(i => ops[i]!.op === 'set_title') ?? 0]!;
+  // The node of a listed group manages its members, but changes none of its settings.
+  const settings = byAdmins.map(i => ops[i]!).filter(({ op, author }) => op === 'create' || author !== node);
+  const titled = settings.findLast(({ op }) => op === 'set_title') ?? ops[0]!;
   const youngest = <T>(read: (op: Op) => T | undefined): T | undefined =>
-    byAdmins.map(i => read(ops[i]!)).findLast(value => value !== undefined);
+    settings.map(read).findLast(value => value !== undefined);
   return {
     create: ops[0]!,
     title: titled.title ?? '',
     titled,
-    timer: groupTimer(byAdmins.map(i => ops[i]!)),
+    timer: groupTimer(settings),
     history: youngest(historyIn) ?? false,
-    // People do not see the node's ops, so it sets neither of these.
-    description: youngest(op => (op.author === node ? undefined : descriptionIn(op))) ?? '',
-    pins: youngest(op => (op.author === node ? undefined : pinsIn(op))) ?? [],
+    description: youngest(descriptionIn) ?? '',
+    pins: youngest(pinsIn) ?? [],
     takesResponses: ops[0]!.kind === 'group' || hasFlag(ops[0]!, Term.responses),
     listed,
     heads: byAdmins
