@@ -146,10 +146,11 @@ test('an undo keeps those who came by the admin’s link before its time', async
   await ada.groups.add(id, [addressOf(ben)], 'admin');
   await openGroup(ben, id);
   const link = await ben.links.forGroup(id);
-  const [early, late] = [await joinQuietly(link), await joinQuietly(link)];
+  const early = await joinQuietly(link);
   const chat = await openGroup(ada, id);
-  await until(() => chat.members.value.length === 4, 'both');
-  const { since } = chat.members.value.find(({ person }) => person.address === late)!;
+  await until(() => chat.members.value.length === 3, 'the first');
+  const since = Date.now() + 1;
+  const late = await joinQuietly(link);
 
   const undo = await ada.groups.undo(id, addressOf(ben), since);
   assert.deepEqual(

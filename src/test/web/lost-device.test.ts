@@ -333,7 +333,9 @@ test('replacing an admin undoes what the thief did, and keeps what the owner did
   const victim = await joinQuietly(await thief.links.forNetwork());
   await joinQuietly(await thief.links.forNode(), 'node');
   const before = await roster();
-  const undoSince = Date.now();
+  // This fetches the roster: an undo goes by the time of receipt.
+  await admin.lostAccount(old);
+  const undoSince = Date.now() + 1;
   await joinQuietly(await thief.links.forNode(), 'node');
   await stolen.setRole(await joinQuietly(await thief.links.forNetwork()), 'admin');
   await stolen.remove(victim);

@@ -298,10 +298,13 @@ export class GroupView {
   }
 
   /** The key in whose place an op has put its target. */
-  private replacedBy({ op: { op, target }, wasMember }: OpEvent, state: GroupState): Address | undefined {
+  private replacedBy({ op: { op, target }, shown, wasMember }: OpEvent, state: GroupState): Address | undefined {
     if (op !== 'add' || wasMember) return undefined;
     const { replaced } = this.successors;
-    return replaced.value.findLast(old => state.byUser.has(old) && this.successors.chain(old).indexOf(target) > 0);
+    const old = replaced.value.findLast(key => state.byUser.has(key) && this.successors.chain(key).indexOf(target) > 0);
+    const isEarlierAdd = (one: OpEvent): boolean =>
+      one.op.op === 'add' && one.op.target === target && one.shown < shown;
+    return old && !this.opEvents.value.some(isEarlierAdd) ? old : undefined;
   }
 
   /** An op that changes a setting repeats the title. */
