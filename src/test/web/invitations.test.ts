@@ -158,9 +158,10 @@ test('a flood of joins can be dropped without forgetting a removal or a leave', 
     op('add cem', 'ada', { target: 'cem' }, 'add ben'),
     op('remove ben', 'ada', { op: 'remove', target: 'ben' }, 'add cem', 'join 0'),
     op('cem leaves', 'cem', { op: 'remove' }, 'add cem'),
+    op('user 1 leaves', 'user 1', { op: 'remove' }, 'join 1'),
   ];
 
   const kept = withoutFlood([...own, ...joins(MAX_OPS)]);
 
-  assert.deepEqual([...membersOf(resolve(kept)!).keys()], ['ada', 'user 0']);
+  assert.deepEqual([...membersOf(resolve([...kept, joins(2)[1]!])!).keys()], ['ada', 'user 0']);
 });

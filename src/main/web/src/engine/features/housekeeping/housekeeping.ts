@@ -53,7 +53,7 @@ export class Housekeeping {
     const { changes } = await roster.stored();
     try {
       const plan = new HousekeepingPlan(ops, state, this.now, key => changes?.isOut(key) === true);
-      return { state, tasks: plan.tasksOf(session.self), departedSenior: plan.departedSenior };
+      return { ops, state, tasks: plan.tasksOf(session.self), departedSenior: plan.departedSenior };
     } catch (e) {
       if (e instanceof TooComplex) return undefined;
       throw e;
@@ -75,6 +75,7 @@ export class Housekeeping {
       // A node accepts the removal of somebody who has left only as an undo.
       const options = {
         ...askingFirst(session, isConfirmed),
+        known: plan.ops,
         undo: change.op === 'remove' && change.role === 'member',
       };
       try {

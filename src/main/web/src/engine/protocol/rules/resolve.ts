@@ -132,7 +132,7 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
 
 /**
  * What a device keeps of ops that are too many to resolve: those of everybody who was ever an admin, their past, and
- * the leaves of the users whom these add. A flood of joins is dropped, but no removal is forgotten.
+ * the leaves. A flood of joins is dropped, but no removal is forgotten.
  */
 export function withoutFlood(ops: readonly Op[]): Op[] {
   const byAuthor = new Map<Address, Op[]>();
@@ -149,6 +149,9 @@ export function withoutFlood(ops: readonly Op[]): Op[] {
   }
   for (const { prev = [] } of kept) prev.flatMap(id => byId.get(id) ?? []).forEach(op => kept.add(op));
   const added = new Set([...kept].map(({ target }) => target));
+  // The joins of these users will be listed again. The ops are in their order of arrival, so a flood displaces none.
+  const leaves = ops.filter(({ op, author, target }) => op === 'remove' && author === target);
+  leaves.slice(0, MAX_OPS / 4).forEach(op => kept.add(op));
   return ops.filter(op => kept.has(op) || (op.author === op.target && added.has(op.author)));
 }
 
