@@ -1,12 +1,12 @@
 /** Removals and leaves hold after a restore, and against hostile admins and nodes. */
 import assert from 'node:assert/strict';
 import { addBackdated, lieTo } from './histories/adversaries';
-import { MINUTE } from './histories/clock';
+import { MINUTE, SECOND } from './histories/clock';
 import * as deeds from './histories/deeds';
 import { endRound, judge, judgeAfterRestart } from './histories/judge';
 import { KeyOracle } from './histories/key-oracle';
 import { say, shown, story, storyOfBoth } from './histories/story';
-import { badGateway, type Request } from './histories/wire';
+import { badGateway, MESSAGE, type Request } from './histories/wire';
 
 storyOfBoth('a removed member gets no key from a device that has a join which the admin never saw', 1, async cast => {
   const { world, kind, a, ada, ben, club } = cast;
@@ -94,6 +94,27 @@ storyOfBoth('a node that forges adds and ignores conditions gets a removed membe
   await say(ben, club);
 
   assert.deepEqual((await judge(world)).keyExceptions, new Map());
+});
+
+storyOfBoth('an unanswered text is encrypted again if a removal arrives before its retry', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  await say(ben, club);
+  ben.trap(MESSAGE, Infinity, badGateway);
+  await deeds.write(ben, club);
+  await world.quiet();
+  await deeds.remove(ada, club, cem.person);
+  await world.quiet();
+  await world.clock.skip(2 * SECOND);
+  await world.quiet();
+  await ben.recover();
+  lieTo(ben, 'ignores conditions');
+  // The steps are short, so that the first signature is still valid at the retry.
+  for (let step = 0; step < 5; step++) {
+    await world.clock.skip(3 * SECOND);
+    await world.quiet();
+  }
+
+  assert.deepEqual(shown(await judge(world), ada, club), ['t1', 't2']);
 });
 
 story('the key oracle finds a grant and a text for the members before a removal', 1, async cast => {

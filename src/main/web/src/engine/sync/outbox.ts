@@ -197,7 +197,8 @@ export class Outbox {
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     if (await this.isStored(outgoing)) return this.finish(outgoing);
-    let wire = outgoing.signed && (await this.sendAgain(chat, outgoing.signed));
+    const { signed } = outgoing;
+    let wire = signed && (await this.mayResend(chat, outgoing, signed)) && (await this.sendAgain(chat, signed));
     if (!wire) {
       if (outgoing.files && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
@@ -221,6 +222,18 @@ export class Outbox {
   private async isStored({ chat, attempts = [] }: Outgoing): Promise<boolean> {
     const { db, tables } = this.session.store;
     return attempts.length > 0 && (await db.message(tables.chat.numberOf(chat)!, attempts[0]!)) !== undefined;
+  }
+
+  /** A dishonest node ignores conditions, so the device itself checks that the message's key is still current. */
+  private async mayResend(chat: Chat, outgoing: Outgoing, { id, keyId }: Signed): Promise<boolean> {
+    // A former member cannot encrypt again, but may learn that the message has arrived.
+    if (!keyId || !(chat.peer || chat.role)) return true;
+    const isShared = this.sharingOf(chat, outgoing, await this.targetsOf(outgoing));
+    if (await this.sealer.confirm(chat, keyId, isShared)) return true;
+    if (outgoing.type === TEXT) return false;
+    // A second copy of a change would undo what another device has changed since.
+    const { messages } = await this.session.api.post<{ messages: unknown }>('/records/missing', { messages: [id] });
+    return Array.isArray(messages) && messages.length === 0;
   }
 
   /**
