@@ -106,8 +106,8 @@ export abstract class App {
   abstract scrollThrough(chat: ChatId): Promise<WholeChat>;
   abstract markRead(chat: ChatId): Promise<unknown>;
 
-  /** Returns the ops on the device's disk, of at least these groups and of the roster. It makes no request. */
-  abstract storedOps(groups: readonly ChatId[]): Promise<Record<ChatId | 'roster', readonly Op[]>>;
+  /** Returns the stored ops of at least these groups, and the roster's under `roster`. It makes no request. */
+  abstract storedOps(groups: readonly ChatId[]): Promise<Record<ChatId, readonly Op[]>>;
 
   /** Awaits work of the program. The result is undefined if it is killed first. */
   untilKilled<T>(work: Promise<T>): Promise<T | undefined> {

@@ -18,8 +18,8 @@ import type { Finding } from './verdict';
 import { jsonIn, type Request } from './wire';
 import type { World } from './world';
 
-/** The ops that a device has ever stored, by group. */
-type Sample = Map<ChatId | 'roster', readonly Op[]>;
+/** The ops that a device has ever stored, by group. The roster has the id `roster`. */
+type Sample = Map<ChatId, readonly Op[]>;
 
 interface Posted {
   readonly device: Device;
@@ -95,7 +95,7 @@ export class KeyOracle {
     return verdict;
   }
 
-  private accessAt({ device, before, after }: Posted, id: ChatId | 'roster'): Access {
+  private accessAt({ device, before, after }: Posted, id: ChatId): Access {
     const samples = this.samplesOf(device);
     return new Access(samples[before]!.get(id) ?? [], (samples[after] ?? samples.at(-1)!).get(id) ?? []);
   }
