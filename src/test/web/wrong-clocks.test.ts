@@ -71,3 +71,29 @@ story(
   },
   'Java',
 );
+
+story(
+  'a member whose add is from the future gets the texts of a group without history',
+  1,
+  async cast => {
+    const { world, a, ada, ben, cem } = cast;
+    const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], false))!;
+    await world.servers.setClockError(a, 60 * MINUTE);
+    assert.ok(await deeds.add(ada, trip, cem.person));
+    await world.servers.setClockError(a, 0);
+    const { name } = await say(ben, trip);
+
+    for (const kind of ['page', 'Java'] as const) {
+      const device = (await deeds.anotherDevice(cem, kind, a))!;
+      await world.settle();
+      await deeds.enter(device, trip);
+      await world.settle();
+      assert.deepEqual(
+        (await deeds.enter(device, trip))!.messages.flatMap(message => nameIn(message) ?? []),
+        [name],
+        kind,
+      );
+    }
+  },
+  'Java',
+);

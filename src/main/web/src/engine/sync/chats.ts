@@ -123,7 +123,10 @@ function revealsMessages(state: GroupState, ops: readonly Op[], known: OpCounts,
 
 /** What the ops of a group say about its document. */
 function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Address, now: Time): Chat {
-  const joins = membershipsOf(state, self).map(({ from }) => timeOf(String(from)));
+  // A timestamp in the future does not say when the user joined.
+  const joins = membershipsOf(state, self)
+    .map(({ from }) => timeOf(String(from)))
+    .map(time => (time > now + IN_TRANSIT_MS ? 0 : time));
   const { derivedFrom, joinLost, synced } = chat;
   const isRecheckDue = joinLost || (derivedFrom ? revealsMessages(state, ops, derivedFrom, self, now) : synced);
   const next = {

@@ -198,7 +198,10 @@ export class Outbox {
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     if (await this.isStored(outgoing)) return this.finish(outgoing);
     const { signed } = outgoing;
-    let wire = signed && (await this.mayResend(chat, outgoing, signed)) && (await this.sendAgain(chat, signed));
+    const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
+    // A second copy of a change would undo what another device has changed since.
+    if (signed && !mayResend && outgoing.type !== TEXT && (await this.isAtNode(signed))) return this.finish(outgoing);
+    let wire = mayResend && (await this.sendAgain(chat, signed));
     if (!wire) {
       if (outgoing.files && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
@@ -225,13 +228,14 @@ export class Outbox {
   }
 
   /** A dishonest node ignores conditions, so the device itself checks that the message's key is still current. */
-  private async mayResend(chat: Chat, outgoing: Outgoing, { id, keyId }: Signed): Promise<boolean> {
+  private async mayResend(chat: Chat, outgoing: Outgoing, { keyId }: Signed): Promise<boolean> {
     // A former member cannot encrypt again, but may learn that the message has arrived.
     if (!keyId || !(chat.peer || chat.role)) return true;
     const isShared = this.sharingOf(chat, outgoing, await this.targetsOf(outgoing));
-    if (await this.sealer.confirm(chat, keyId, isShared)) return true;
-    if (outgoing.type === TEXT) return false;
-    // A second copy of a change would undo what another device has changed since.
+    return Boolean(await this.sealer.confirm(chat, keyId, isShared));
+  }
+
+  private async isAtNode({ id }: Signed): Promise<boolean> {
     const { messages } = await this.session.api.post<{ messages: unknown }>('/records/missing', { messages: [id] });
     return Array.isArray(messages) && messages.length === 0;
   }

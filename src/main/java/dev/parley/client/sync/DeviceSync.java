@@ -132,7 +132,9 @@ public final class DeviceSync {
     GroupState state =
         known == null || !known.membership(self).isMember() ? readGroup(chat) : known;
     long joined = state.membership(self).grants().stream().mapToLong(Grant::from).min().orElse(0);
-    return state.hasHistory(client.knownGroupOps(group.chat()))
+    // A timestamp in the future does not say when the user joined.
+    boolean isInFuture = Hlc.physicalMs(joined) > plain.nowMs() + Limits.MAX_STAMP_DISTANCE_MS;
+    return isInFuture || state.hasHistory(client.knownGroupOps(group.chat()))
         ? cutoff
         : cutoff.orLater(Position.atTime(Hlc.physicalMs(joined)));
   }
