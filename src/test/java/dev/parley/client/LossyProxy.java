@@ -30,6 +30,7 @@ public final class LossyProxy {
   private final AtomicReference<Runnable> afterLostAnswer = new AtomicReference<>();
   private final Map<String, Supplier<Future<?>>> beforeAnswer = new ConcurrentHashMap<>();
   private volatile boolean losing;
+  private volatile boolean losingLookups;
 
   public LossyProxy(Vertx vertx, URI node) {
     this.node = node;
@@ -43,6 +44,11 @@ public final class LossyProxy {
 
   public void loseAnswers() {
     losing = true;
+  }
+
+  /** Loses the answers that say whether the node has a record. */
+  public void loseLookups() {
+    losingLookups = true;
   }
 
   /** Loses the next write before it reaches the node, and then runs a task. */
@@ -101,7 +107,8 @@ public final class LossyProxy {
     if (loses(request, afterLostAnswer)) {
       return;
     }
-    if (losing && request.method() != HttpMethod.GET && !QUERIES.contains(request.path())) {
+    if (losingLookups && request.path().startsWith("/records/")
+        || losing && request.method() != HttpMethod.GET && !QUERIES.contains(request.path())) {
       request.connection().close();
       return;
     }

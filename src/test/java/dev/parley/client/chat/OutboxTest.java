@@ -102,6 +102,8 @@ class OutboxTest {
           add(outbox, "first");
           await(outbox.flush());
           proxy.loseAnswers();
+          // Otherwise a retry finds the first text at the node, and sends the second.
+          proxy.loseLookups();
           add(outbox, "once", "never");
           await().until(() -> ben.reads(ada.dialog).size() == 2);
           assertThat(await(outbox.cancel(ben.dialog)))
