@@ -15,6 +15,7 @@ import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
+import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.GroupDetails;
@@ -29,6 +30,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -371,5 +373,11 @@ final class ChatFormat {
 
   static String receipt(Receipt receipt) {
     return Printable.of(receipt.status()) + ' ' + receipt.key();
+  }
+
+  static boolean isAdd(ChatEvent event) {
+    return event instanceof ChatEvent.Other it
+        && it.event() instanceof GroupChangeImpl change
+        && change.op().type() == OpType.ADD;
   }
 }

@@ -10,7 +10,6 @@ import dev.parley.cli.shell.LineConsole;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Answer;
@@ -26,7 +25,6 @@ import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -288,15 +286,9 @@ final class LineChat implements Outbox.Listener {
       format.groupChange(it.event(), openChat).ifPresent(this::notice);
     }
     // Further adds may follow, and each gets the line of its own event.
-    if (!isAdd(event)) {
+    if (!ChatFormat.isAdd(event)) {
       format.newReaders(openChat).forEach(this::notice);
     }
-  }
-
-  private static boolean isAdd(ChatEvent event) {
-    return event instanceof ChatEvent.Other it
-        && it.event() instanceof GroupChangeImpl change
-        && change.op().type() == OpType.ADD;
   }
 
   private void show(ChatMessage message) {
