@@ -78,6 +78,7 @@ story(
   async cast => {
     const { world, a, ada, ben, cem } = cast;
     const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], false))!;
+    await endRound(world);
     await world.servers.setClockError(a, 60 * MINUTE);
     assert.ok(await deeds.add(ada, trip, cem.person));
     await world.servers.setClockError(a, 0);
