@@ -103,7 +103,9 @@ test('undoing an admin’s changes applies only the preview of the date in the f
       window.answers = [];
       window.parley.groups.undo = (_, __, since) => {
         const apply = async () => window.parley.calls.push(`undo ${new Date(since).getDate()}`);
-        return new Promise(resolve => window.answers.unshift(() => resolve({ back: [], gone: [], apply })));
+        return new Promise(resolve =>
+          window.answers.unshift(() => resolve({ back: [], staying: [], gone: [], apply })),
+        );
       };
     });
     for (const [index, day] of ['2020-03-01', '2020-03-02'].entries()) {

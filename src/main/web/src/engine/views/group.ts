@@ -12,7 +12,6 @@ import {
   memberSince,
   membersOf,
   type Op,
-  roleOf,
 } from '../protocol/group';
 import { descriptionIn, pinsIn } from '../protocol/group-info';
 import { clean } from '../protocol/names';
@@ -199,6 +198,12 @@ export class GroupView {
       .sort((a, b) => Number(a - b));
     const isBeforeUser = ({ op, target, hlc }: Op): boolean =>
       ['add', 'remove', 'configure'].includes(op) && BigInt(hlc) < first && !keys.includes(target);
+    // A backdated add that came later must not change these lines.
+    const ids = new Set(ops.map(({ op_id }) => op_id));
+    const wasMember = ({ target, hlc }: Op): boolean =>
+      membershipsOf(state, target).some(
+        ({ add, from, until }) => ids.has(add) && from < BigInt(hlc) && (until === undefined || BigInt(hlc) <= until),
+      );
     const banned = bannedJoins(state, this.ops.value);
     const founding = membershipsOf(state, founderOf(state) ?? '');
     const isFounding = (op: Op): boolean =>
@@ -211,7 +216,7 @@ export class GroupView {
       .map(op => ({
         op,
         shown: timeOf(op.hlc),
-        wasMember: roleOf(state, op.target, BigInt(op.hlc) - 1n) !== undefined,
+        wasMember: wasMember(op),
       }));
   }
 
