@@ -152,7 +152,8 @@ class ForgedInboxAttackTest {
     alice.send(group, "today");
     clock.advance(Duration.ofHours(25));
     await(bob.client().setName("Bob"));
-    await(alice.groups().setTitle(group, "A new key"));
+    // The next text needs a new, shared key.
+    await(alice.groups().setHistory(group, true));
     List<Object> downloaded = new CopyOnWriteArrayList<>();
     node.change(
         "/identities",

@@ -13,6 +13,7 @@ import dev.parley.node.store.Records;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Directive;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
@@ -194,8 +195,12 @@ class PurgeUndoTest {
     write(1);
     club.purge(OF_BEN);
 
-    club.nowMs += UndoFiles.KEPT.toMillis() - 1;
-    club.store.purgeStep();
+    // The node would not trust a single jump of a week.
+    club.nowMs--;
+    for (int day = 0; day < UndoFiles.KEPT.toDays(); day++) {
+      club.nowMs += Hlc.DAY_MS;
+      club.store.purgeStep();
+    }
     assertThat(club.undoFiles()).hasSize(1);
     club.nowMs++;
     club.store.purgeStep();
