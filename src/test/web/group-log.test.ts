@@ -53,3 +53,11 @@ test('an add that is dated before the removal that it follows does not leave the
   assert.deepEqual(log!.access, [{ user: BEN, hasAccess: true, received: NOW, shown: NOW }]);
   assert.deepEqual(log!.returned, []);
 });
+
+test('a join is logged although its leave is backdated', () => {
+  const link = { ...byAda('add', `0x${'d'.repeat(40)}`, DAY, create), role: 'invitation' } as const;
+  const join = { ...byAda('add', BEN, 6 * DAY, link), author: link.target };
+  const leave = { ...byAda('remove', BEN, DAY, join), author: BEN };
+
+  assert.ok(join.op_id in receive(downloaded, link, join, leave).log!.receipts);
+});

@@ -149,9 +149,14 @@ public record GroupState(
         .withoutNode();
   }
 
-  /** Whether a grant is a join that was revoked from the start, such as that of a banned user. */
+  /**
+   * Whether a grant is a join that an admin had already banned. A leave does not make it one, since
+   * its author can backdate it.
+   */
   public boolean isIneffectiveJoin(Grant grant) {
-    return limitedOps.contains(grant.place().op()) && grant.from() == grant.until();
+    return limitedOps.contains(grant.place().op())
+        && grant.removed()
+        && grant.from() == grant.until();
   }
 
   /** Whether this is a channel in which all members may respond. */

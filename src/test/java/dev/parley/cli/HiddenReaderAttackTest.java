@@ -17,7 +17,6 @@ import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
@@ -99,17 +98,25 @@ class HiddenReaderAttackTest {
         await(ada.network().createListed(ChatKind.GROUP, "Juniors", true, false)).chat());
   }
 
-  /** Stores an op that is dated 40 days ago. */
-  private void backdate(SigningKey author, Hash group, Change change) {
-    GroupState state = await(ada.encrypted().readGroup(group));
-    long ts = club.clock.millis() - Duration.ofDays(40).toMillis();
+  /** Stores an op that follows the heads and is dated 40 days ago. */
+  private Hash backdate(SigningKey author, Hash group, Change change) {
+    return store(author, group, change, await(ada.encrypted().readGroup(group)).heads(), 40);
+  }
+
+  private Hash store(SigningKey author, Hash group, Change change, List<Hash> prev, int daysAgo) {
+    ChatKind kind = await(ada.encrypted().readGroup(group)).group().kind();
+    long ts = club.clock.millis() - Duration.ofDays(daysAgo).toMillis();
     MemberOp op =
         new Author(author, 1, club.network.first().peerId())
-            .record(ts, signed -> change.toOp(group, state.group().kind(), state.heads(), signed));
+            .record(ts, signed -> change.toOp(group, kind, prev, signed));
     club.network.ask(
         Addresses.of(club.network.first().peerId()).writer(),
         new Submission(List.of(op.stamped(Hlc.of(ts, 0))), Submission.Source.REPLICA, false));
-    await().until(() -> await(ada.encrypted().readGroup(group)).counting().contains(op.key()));
+    await()
+        .until(
+            () -> await(ada.encrypted().readGroup(group)),
+            state -> state.counting().contains(op.key()) || state.leaves().contains(op.key()));
+    return op.key();
   }
 
   @Test
@@ -120,6 +127,20 @@ class HiddenReaderAttackTest {
 
     assertThat(notices("send " + group + " secret")).contains(spy + NOTICE);
     assertThat(notices("read " + group)).doesNotContain(NOTICE);
+  }
+
+  @Test
+  void a_join_whose_leave_is_backdated_is_reported() {
+    Hash group = closedGroup(Map.of());
+    SigningKey link = SigningKey.random();
+    SigningKey visitor = club.network.addPerson(Role.MEMBER);
+    Hash invitation = backdate(adaKey, group, Change.add(link.address(), Role.INVITATION));
+
+    Hash join =
+        store(link, group, Change.add(visitor.address(), Role.MEMBER), List.of(invitation), 1);
+    store(visitor, group, Change.remove(visitor.address(), Role.MEMBER), List.of(join), 2);
+
+    assertThat(notices("read " + group)).contains(visitor.address() + NOTICE, "no longer");
   }
 
   @Test
