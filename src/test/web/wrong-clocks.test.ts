@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
 import * as deeds from './histories/deeds';
+import { type Device, type Kind, KINDS } from './histories/device';
 import { endRound, judge, judgeAfterRestart } from './histories/judge';
+import type { Room } from './histories/record';
 import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
 
 const CIRCUMSTANCES: Record<string, (cast: Cast) => Promise<unknown>> = {
@@ -84,17 +86,28 @@ story(
     await world.servers.setClockError(a, 0);
     const { name } = await say(ben, trip);
 
-    for (const kind of ['page', 'Java'] as const) {
-      const device = (await deeds.anotherDevice(cem, kind, a))!;
-      await world.settle();
-      await deeds.enter(device, trip);
-      await world.settle();
-      assert.deepEqual(
-        (await deeds.enter(device, trip))!.messages.flatMap(message => nameIn(message) ?? []),
-        [name],
-        kind,
-      );
-    }
+    for (const kind of KINDS) assert.deepEqual(await textsOnNewDevice(cem, kind, trip), [name], kind);
   },
   'Java',
 );
+
+story(
+  'a text that is dated before its reader’s add reaches the reader’s new devices',
+  1,
+  async ({ world, a, ben, cem, club }) => {
+    await world.servers.setClockError(a, -5 * MINUTE);
+    const { name } = await say(ben, club);
+    await world.servers.setClockError(a, 0);
+
+    for (const kind of KINDS) assert.deepEqual(await textsOnNewDevice(cem, kind, club), [name], kind);
+  },
+  'Java',
+);
+
+async function textsOnNewDevice(old: Device, kind: Kind, room: Room): Promise<string[]> {
+  const device = (await deeds.anotherDevice(old, kind, old.home))!;
+  await old.world.settle();
+  await deeds.enter(device, room);
+  await old.world.settle();
+  return (await deeds.enter(device, room))!.messages.flatMap(message => nameIn(message) ?? []);
+}

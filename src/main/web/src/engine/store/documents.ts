@@ -234,7 +234,7 @@ export interface Chat {
   readonly joinLost?: boolean | undefined;
   /** The user is back in the group. While she was out, she could not hand back what the node may have lost. */
   readonly isHandBackDue?: true | undefined;
-  /** In a group without history, when the user first joined. Earlier messages are not fetched. */
+  /** In a group without history, a day before the user first joined. Earlier messages are not fetched. */
   readonly readableFrom?: Time | undefined;
   /** How many ops the group had when this document was derived from them, and how many of them counted. */
   readonly derivedFrom?: OpCounts | undefined;

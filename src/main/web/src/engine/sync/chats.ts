@@ -2,6 +2,7 @@
 import type { Address, ChatId, Time } from '../../model';
 import { sleep } from '../base/environment';
 import { Queue } from '../base/queue';
+import { DAY } from '../base/time';
 import {
   entryOf,
   type GroupState,
@@ -123,10 +124,10 @@ function revealsMessages(state: GroupState, ops: readonly Op[], known: OpCounts,
 
 /** What the ops of a group say about its document. */
 function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Address, now: Time): Chat {
-  // A timestamp in the future does not say when the user joined.
+  // A timestamp in the future does not say when the user joined. The margin covers other errors of clocks.
   const joins = membershipsOf(state, self)
     .map(({ from }) => timeOf(String(from)))
-    .map(time => (time > now + IN_TRANSIT_MS ? 0 : time));
+    .map(time => (time > now + IN_TRANSIT_MS ? 0 : time - DAY));
   const { derivedFrom, joinLost, synced } = chat;
   const isRecheckDue = joinLost || (derivedFrom ? revealsMessages(state, ops, derivedFrom, self, now) : synced);
   const next = {

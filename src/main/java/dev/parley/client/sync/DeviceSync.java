@@ -117,7 +117,8 @@ public final class DeviceSync {
 
   /**
    * Where the messages begin that a node lists to the user: at its cutoff or, in a group without
-   * history, at the user's first join.
+   * history, a day before the user's first join. That margin covers texts and joins that were dated
+   * by a wrong clock.
    */
   Position floorOf(Recipient chat) {
     long keptDays = await(client.retentionMs()) / Hlc.DAY_MS;
@@ -136,7 +137,7 @@ public final class DeviceSync {
     boolean isInFuture = Hlc.physicalMs(joined) > plain.nowMs() + Limits.MAX_STAMP_DISTANCE_MS;
     return isInFuture || state.hasHistory(client.knownGroupOps(group.chat()))
         ? cutoff
-        : cutoff.orLater(Position.atTime(Hlc.physicalMs(joined)));
+        : cutoff.orLater(Position.atTime(Math.max(0, Hlc.physicalMs(joined) - Hlc.DAY_MS)));
   }
 
   GroupState readGroup(Recipient group) {
