@@ -29,7 +29,18 @@ import {
   sees,
   withoutAdmin,
 } from './key-stories';
-import { addressOf, browser, closeAll, closeTabs, environmentOf, openGroup, restored, say, texts } from './people';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  environmentOf,
+  openGroup,
+  restored,
+  say,
+  texts,
+  storedIn,
+} from './people';
 import { apiOf, codeOf } from './private-network';
 import { joinedApi } from './crowd';
 import { idle, until } from './wait.mjs';
@@ -295,4 +306,16 @@ test('the history opens after six silent months, and with three message days a k
   }
   assert.equal((await keyIdsIn(short)).length, 2);
   await sees(await reopened(mara), short, 'after 0,after 5,after 2');
+});
+
+test('a node that reports a short retention makes a device delete no key', async () => {
+  await (await admin.admin()).configure({ messageDays: 3, fileDays: 3 });
+  const id = await admin.groups.create('group', 'Club', []);
+  await say(await openGroup(admin, id), 'old');
+  const [oldKey] = await keyIdsIn(id);
+  await withoutAdmin(() => pass(40 * DAY));
+
+  await say(await openGroup(admin, id), 'new');
+
+  assert.ok((await storedIn(admin)).includes(`"id":"${oldKey}"`));
 });

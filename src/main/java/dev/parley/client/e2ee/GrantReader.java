@@ -10,7 +10,6 @@ import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -44,7 +43,6 @@ final class GrantReader {
   private final ParleyClientImpl client;
   private final Device device;
   private final Keyrings keyrings;
-  private final NodeRetention retention;
   private final Turns turns;
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
@@ -65,11 +63,11 @@ final class GrantReader {
     }
   }
 
-  GrantReader(ParleyClientImpl client, Device device, Keyrings keyrings, NodeRetention retention) {
+  GrantReader(ParleyClientImpl client, Device device, Keyrings keyrings) {
     this.client = client;
     this.device = device;
     this.keyrings = keyrings;
-    this.retention = retention;
+
     this.turns = new Turns(client.procedures());
   }
 
@@ -88,7 +86,7 @@ final class GrantReader {
     for (int left = pages; left > 0 && !hasAll(ring, wanted) && !search.unread.isEmpty(); left--) {
       ring = store(audience, search, nextPage(with, search));
     }
-    return withoutExpired(ring);
+    return ring;
   }
 
   /** Takes the keys of a grant that has arrived as an event. */
@@ -147,16 +145,6 @@ final class GrantReader {
       search.newestMs = Math.max(search.newestMs, Hlc.physicalMs(grant.hlc()));
     }
     return page.records();
-  }
-
-  private Keyring withoutExpired(Keyring ring) {
-    if (!ring.hasExpired(client.nowMs(), Limits.RETENTION.toMillis())) {
-      return ring;
-    }
-    long keptMs = retention.find();
-    return ring.hasExpired(client.nowMs(), keptMs)
-        ? keyrings.update(ring.chat, newest -> newest.removeExpired(client.nowMs(), keptMs))
-        : ring;
   }
 
   /** Takes keys from any author: a wrong key has another id, and opens nothing. */

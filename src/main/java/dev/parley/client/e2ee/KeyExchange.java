@@ -56,10 +56,10 @@ final class KeyExchange {
     this.audiences = audiences;
     this.keyrings = new Keyrings(store);
     this.retention = new NodeRetention(client);
-    this.grants = new GrantReader(client, device, keyrings, retention);
+    this.grants = new GrantReader(client, device, keyrings);
     this.requester =
         new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
-    this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, isAccepted);
+    this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, retention, isAccepted);
   }
 
   /** See {@link EncryptedClient#connection}. */

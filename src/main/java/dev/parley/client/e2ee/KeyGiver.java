@@ -14,6 +14,7 @@ import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ final class KeyGiver {
   private final Contacts contacts;
   private final Audiences audiences;
   private final Keyrings keyrings;
+  private final NodeRetention retention;
   private final Predicate<Recipient> isAccepted;
   private final Turns turns;
 
@@ -49,12 +51,14 @@ final class KeyGiver {
       Contacts contacts,
       Audiences audiences,
       Keyrings keyrings,
+      NodeRetention retention,
       Predicate<Recipient> isAccepted) {
     this.client = client;
     this.device = device;
     this.contacts = contacts;
     this.audiences = audiences;
     this.keyrings = keyrings;
+    this.retention = retention;
     this.isAccepted = isAccepted;
     this.turns = new Turns(client.procedures());
   }
@@ -166,7 +170,16 @@ final class KeyGiver {
   }
 
   private Map<Hash, ChatKey> toGive(Keyring ring, Address user, Audience audience) {
-    return ring.toGive(user, device.state().contact(user).newSecretMs(), audience, client.nowMs());
+    long nowMs = client.nowMs();
+    Map<Hash, ChatKey> keys =
+        ring.toGive(user, device.state().contact(user).newSecretMs(), audience, nowMs);
+    // The first test saves the request to the node.
+    keys.keySet()
+        .removeIf(
+            id ->
+                ring.isUnusedFor(id, Limits.RETENTION.toMillis(), nowMs)
+                    && ring.isUnusedFor(id, retention.find(), nowMs));
+    return keys;
   }
 
   private void answerOne(Recipient chat, Standing one) {

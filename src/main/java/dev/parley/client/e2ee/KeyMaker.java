@@ -86,7 +86,6 @@ final class KeyMaker {
     keyrings.update(
         audience.chat(),
         ring -> {
-          ring.removeExpired(nowMs, keptMs);
           ring.add(making.key, client.address(), null, null, nowMs);
         });
     unfinished.put(audience.chat(), making);

@@ -215,17 +215,8 @@ final class Keyring {
    * Whether a key's messages are all older than this. A day's margin each is for the node and for
    * {@link StoredKey#usedMs}.
    */
-  private static boolean isOlder(StoredKey stored, long ageMs, long nowMs) {
-    return nowMs - stored.usedMs - 2 * Hlc.DAY_MS > ageMs;
-  }
-
-  boolean hasExpired(long nowMs, long keptMs) {
-    return keys.values().stream().anyMatch(stored -> isOlder(stored, keptMs, nowMs));
-  }
-
-  /** Drops the keys whose messages have expired on the nodes. */
-  void removeExpired(long nowMs, long keptMs) {
-    keys.values().removeIf(stored -> isOlder(stored, keptMs, nowMs));
+  boolean isUnusedFor(Hash id, long ageMs, long nowMs) {
+    return nowMs - keys.get(id).usedMs - 2 * Hlc.DAY_MS > ageMs;
   }
 
   /** Above the limit, the source of the most keys loses some: first those that opened nothing. */

@@ -13,7 +13,7 @@ final class NodeRetention {
 
   private final ParleyClientImpl client;
 
-  /** While the node has not said it, this is for ever, so that no key is deleted. */
+  /** While the node has not said it, this is for ever. */
   private volatile long keptMs = Long.MAX_VALUE;
 
   private volatile long askedMs;

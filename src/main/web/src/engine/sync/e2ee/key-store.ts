@@ -7,7 +7,6 @@ import type { Audience } from '../../protocol/e2ee/audience';
 import { type ChatKey, keyId, parseKey, selfKey } from '../../protocol/e2ee/chat-key';
 import { fits, type HeldKey, type StoredKey } from '../../protocol/e2ee/key-rules';
 import { dialogId } from '../../protocol/records';
-import { FOR_EVER_DAYS, keptDays } from '../../store/retention';
 import type { Session } from '../session';
 
 /** How many keys of a chat are kept that have opened no message yet. Anybody can grant such keys. */
@@ -87,20 +86,11 @@ export class KeyStore {
     return secret ? [storedKey(selfKey(unhex(secret)), this.ownDialog, 0)] : [];
   }
 
-  /** Stores keys, and drops those whose messages no node has any longer. */
+  /** Stores keys, and deletes the noted readers of evicted ones. Keys never expire: that would rest on a node's word. */
   async add(chat: ChatId, keys: readonly StoredKey[]): Promise<void> {
-    const { message_days: days } = await this.session.api.node();
-    // `used` is up to a day behind, and nodes delete by whole days.
-    const oldest = this.session.env.now() - (Math.max(keptDays(this.session.store), days || FOR_EVER_DAYS) + 2) * DAY;
-    // A wrong clock must not cost any keys.
-    await this.merge(chat, keys, this.session.api.isClockWrong ? 0 : oldest);
-  }
-
-  /** Stores keys, and deletes the noted readers of those that are evicted or were last used before `oldest`. */
-  private async merge(chat: ChatId, keys: readonly StoredKey[], oldest = 0): Promise<void> {
     let dropped: StoredKey[] = [];
     await this.tables.keys.change(chat, (old = []) => {
-      const kept = withKeys(old, keys).filter(({ used }) => used >= oldest);
+      const kept = withKeys(old, keys);
       const ids = new Set(kept.map(({ id }) => id));
       dropped = old.filter(({ id }) => !ids.has(id));
       return kept;
@@ -121,7 +111,7 @@ export class KeyStore {
     const used = news.map(({ key: { id, bytes }, author, ts }) => {
       return { id, key: hex(bytes), used: Math.min(ts, now), writers: [author] };
     });
-    await this.merge(chat, used);
+    await this.add(chat, used);
   }
 
   /** Notes the present readers beside those of these keys that fit. Each key must have opened or sealed a message. */
