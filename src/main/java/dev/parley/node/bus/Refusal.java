@@ -53,6 +53,8 @@ public enum Refusal {
   TOO_MANY_OPS,
   /** The author has used up the daily allowance for identities, or that for read positions. */
   TOO_MANY_UPDATES,
+  /** The author has used up the daily allowance for messages. */
+  TOO_MANY_MESSAGES,
   /** The disk is too low for a file or a large message. */
   DISK_LOW,
   /** Only the reserve of the disk is free. */

@@ -31,9 +31,9 @@ import org.rocksdb.RocksDBException;
 
 /**
  * What a node refuses its own clients to save space and traffic: files and large messages above the
- * quota or on a low disk, too many small records above the quota, and too many ops, identities or
- * read positions in a day. Records from peers are never checked, since all nodes must store the
- * same. For the writer's thread.
+ * quota or on a low disk, too many small records above the quota, and too many messages, ops,
+ * identities or read positions in a day. Records from peers are never checked, since all nodes must
+ * store the same. For the writer's thread.
  */
 final class ClientLimits {
 
@@ -53,6 +53,11 @@ final class ClientLimits {
 
   /** The daily allowance for read positions at a private node: about 9 000. */
   private static final int MAX_READ_BYTES_A_DAY = 5_000_000;
+
+  /**
+   * The daily allowance for messages at a private node: the grants of 70 keys for 1 000 readers.
+   */
+  private static final int MAX_MESSAGE_BYTES_A_DAY = 100_000_000;
 
   /** How many listed groups a member who is no admin may ask for in a day. */
   private static final int MAX_LISTED_GROUPS_A_DAY = 3;
@@ -77,9 +82,11 @@ final class ClientLimits {
   private final TokenBuckets<Address> allowances = daily(MAX_BYTES_A_DAY);
   private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_A_DAY);
 
-  /** A record that replaces another one costs no quota, but other devices download each version. */
-  private final Map<Domain, TokenBuckets<Address>> updateAllowances =
+  /** Replaced and erased records cost no quota, but other devices have downloaded them. */
+  private final Map<Domain, TokenBuckets<Address>> trafficAllowances =
       Map.of(
+          Domain.MESSAGES,
+          daily(MAX_MESSAGE_BYTES_A_DAY),
           Domain.IDENTITY,
           daily(MAX_IDENTITY_BYTES_A_DAY),
           Domain.READS,
@@ -161,10 +168,11 @@ final class ClientLimits {
         return null;
       }
     }
-    TokenBuckets<Address> updates =
-        network.id() == null ? null : updateAllowances.get(record.domain());
-    if (updates != null && !updates.tryTake(record.author(), bytes, clock.nowMs())) {
-      return Refusal.TOO_MANY_UPDATES;
+    TokenBuckets<Address> traffic =
+        network.id() == null ? null : trafficAllowances.get(record.domain());
+    if (traffic != null
+        && !traffic.tryTake(sender == null ? record.author() : sender, bytes, clock.nowMs())) {
+      return record instanceof Message ? Refusal.TOO_MANY_MESSAGES : Refusal.TOO_MANY_UPDATES;
     }
     if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
       return null;

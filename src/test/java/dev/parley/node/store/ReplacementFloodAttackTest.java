@@ -2,6 +2,7 @@ package dev.parley.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.group.ScriptedGroup;
 import dev.parley.protocol.Address;
@@ -12,6 +13,7 @@ import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
@@ -25,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replaced record takes no further disk space, but other devices download every version. */
+/**
+ * A replaced or erased record takes no further disk space, but other devices download every
+ * version.
+ */
 class ReplacementFloodAttackTest {
 
   private final Address mallory = Records.user(2);
@@ -62,6 +67,20 @@ class ReplacementFloodAttackTest {
     assertThat(countAccepted(11_000, this::readMark)).isBetween(9_000L, 10_000L);
 
     assertThat(store.local(identity(mallory)).refusal()).isNull();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_key_sends_a_hundred_megabytes_of_messages_a_day() {
+    Bytes control = Bytes.of(new byte[40_000]);
+    Supplier<SignedRecord> message =
+        () -> Message.dialog(ben, 3, "", control, Records.signed(mallory, ++store.nowMs));
+
+    assertThat(countAccepted(2_600, message)).isBetween(2_400L, 2_500L);
+
+    assertThat(store.local(message.get()).refusal()).isEqualTo(Refusal.TOO_MANY_MESSAGES);
+    store.nowMs += 60_000;
+    assertThat(store.local(message.get()).refusal()).isNull();
   }
 
   private long countAccepted(int attempts, Supplier<SignedRecord> records) {

@@ -211,6 +211,9 @@ public final class HttpError extends RuntimeException {
       case TOO_MANY_OPS ->
           new HttpError(
               ErrorCode.RATE_LIMITED, null, "you have changed groups too often today: wait", 60);
+      case TOO_MANY_MESSAGES ->
+          new HttpError(
+              ErrorCode.RATE_LIMITED, null, "you have sent too many messages today: wait", 60);
       case TOO_MANY_UPDATES ->
           new HttpError(
                   ErrorCode.RATE_LIMITED,
