@@ -114,7 +114,7 @@ final class ReadCommand extends Command implements Runnable {
             ? link.encrypted().knownGroupState(group.chat())
             : null;
     if (state != null
-        && Housekeeping.isDutyOf(link.client().address(), state)
+        && Housekeeping.isResponsible(link.client().address(), state)
         && Housekeeping.hasDepartedSenior(state)) {
       err()
           .println(

@@ -71,13 +71,15 @@ final class HousekeepingSchedule {
       lastRoundMs = lastMs;
       return;
     }
-    stored.update(old -> encode(nowMs));
+
     for (Hash chat : chats()) {
       GroupState known = client.knownGroupState(chat);
-      if (known == null || Housekeeping.isDutyOf(client.plain().address(), known)) {
+      if (known == null || Housekeeping.isResponsible(client.plain().address(), known)) {
         run(chat);
       }
     }
+    // A round that could not reach the node has thrown, and is due again for the next program.
+    stored.update(old -> encode(nowMs));
   }
 
   /** The roster and the accepted groups. The node can add to this list, but hide no known group. */

@@ -91,7 +91,7 @@ public final class Housekeeping {
   }
 
   /** Whether a user looks after a chat. A listed group is left to its node. */
-  public static boolean isDutyOf(Address user, GroupState state) {
+  public static boolean isResponsible(Address user, GroupState state) {
     return state.membership(user).isAdmin() && !state.group().isListed();
   }
 
@@ -139,7 +139,7 @@ public final class Housekeeping {
   }
 
   private List<Task> tasks() {
-    return isDutyOf(client.address(), state)
+    return isResponsible(client.address(), state)
         ? Stream.concat(linkTasks(), adminTasks()).limit(MAX_TASKS).toList()
         : List.of();
   }

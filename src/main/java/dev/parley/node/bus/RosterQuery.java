@@ -38,8 +38,8 @@ public sealed interface RosterQuery extends Query {
    */
   record Leaves(int keys, Address after) implements RosterQuery {}
 
-  /** The leaves and step-downs of admins that no op of a senior admin is after. */
-  record LeavesWithoutEnd() implements RosterQuery {}
+  /** The adds of admins who have left or stepped down, and whose authority no senior has ended. */
+  record AddsOfDepartedAdmins() implements RosterQuery {}
 
   /** The joins of those whom the root key has invited as admins, and not appointed yet. */
   record JoinsOfNewAdmins() implements RosterQuery {}

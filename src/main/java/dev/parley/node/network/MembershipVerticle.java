@@ -31,7 +31,7 @@ public final class MembershipVerticle extends VerticleBase {
   private final SigningKey key;
   private final AdminLinks adminLinks;
   private final Admissions admissions;
-  private RetiredAdmins retiredAdmins;
+  private DepartedAdmins departedAdmins;
   private ListedGroupUpkeep upkeep;
   private RosterWatch watch;
 
@@ -49,7 +49,7 @@ public final class MembershipVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     if (file.membership().isPrivate()) {
-      retiredAdmins = new RetiredAdmins(node, file.membership().network());
+      departedAdmins = new DepartedAdmins(node, file.membership().network());
       upkeep = new ListedGroupUpkeep(node, file.membership().network(), key);
       watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
@@ -66,7 +66,7 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   private void rosterChanged(RosterSummary roster) {
-    retiredAdmins.check();
+    departedAdmins.check();
     upkeep.rosterChanged(roster);
     appointAdmins();
   }
@@ -115,7 +115,7 @@ public final class MembershipVerticle extends VerticleBase {
             links
                 .revoke()
                 .onFailure(e -> LOG.warn("cannot revoke the links that ended: {}", e.getMessage()))
-                .onComplete(done -> retiredAdmins.check())
+                .onComplete(done -> departedAdmins.check())
                 .onComplete(done -> revokeLater(links)));
   }
 

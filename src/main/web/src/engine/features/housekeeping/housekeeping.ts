@@ -1,5 +1,5 @@
 /** Signs what a {@link HousekeepingPlan} finds due, and notes in the chat what is left for the user to decide. */
-import { type ChatId, Refusal, type Time } from '../../../model';
+import { type Address, type ChatId, Refusal, type Time } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { TooComplex } from '../../protocol/rules/graph';
@@ -29,18 +29,20 @@ export class Housekeeping {
   /** Sends no request unless something is due. A node that is catching up may lack joins, so nothing is signed then. */
   async run(): Promise<void> {
     const { api, env } = this.parts.session;
-    if ((await this.plan())?.tasks.length) {
+    let plan = await this.plan();
+    if (plan?.tasks.length) {
       const { network } = await api.node(true);
       if (!network.catching_up && !api.isClockWrong) await this.sign(false).catch(e => reportIfUnexpected(env, e));
+      plan = await this.plan();
     }
-    await this.noteWhatIsLeft();
+    await this.storeWarnings(plan);
   }
 
   /** Does the same at the user's request, whatever the node claims. */
   confirm(): Promise<void> {
     return explained(this.parts.session.env, async () => {
       await this.sign(true);
-      await this.noteWhatIsLeft();
+      await this.storeWarnings(await this.plan());
     });
   }
 
@@ -89,9 +91,9 @@ export class Housekeeping {
     }
   }
 
-  private async noteWhatIsLeft(): Promise<void> {
+  private async storeWarnings(plan: { tasks: Task[]; departedSenior?: Address } | undefined): Promise<void> {
     const { api, store } = this.parts.session;
-    const { tasks = [], departedSenior } = (await this.plan()) ?? {};
+    const { tasks = [], departedSenior } = plan ?? {};
     const isHousekeepingOverdue =
       tasks.some(({ dueSince }) => api.isClockWrong || dueSince + DAY <= this.now) || undefined;
     const chat = store.tables.chat.at(this.id).peek();

@@ -33,7 +33,7 @@ export class HousekeepingPlan {
   private readonly joins = new Map<string, Grant[]>();
   private readonly named: ReadonlySet<string>;
   /** The adds of present and former admins by which ops can still be authorized, the most senior first. */
-  private readonly powerful: Grant[];
+  private readonly authorizingAdds: Grant[];
 
   /** @param isOut whether a key is out of the network */
   constructor(
@@ -49,18 +49,18 @@ export class HousekeepingPlan {
     for (const join of state.grants.filter(({ byLink }) => byLink).sort((a, b) => Number(a.from - b.from)))
       append(this.joins, this.opOf(join).prev![0]!, join);
     this.named = new Set(ops.flatMap(({ op_id, prev = [] }) => (state.counting.has(op_id) ? prev : [])));
-    this.powerful = state.grants.filter(one => one.role === 'admin' && !this.hasEnd(one));
+    this.authorizingAdds = state.grants.filter(one => one.role === 'admin' && !this.hasEnd(one));
   }
 
   /** A former admin whose power no present admin can end. Only a new group helps. */
   get departedSenior(): Address | undefined {
-    const senior = this.powerful[0];
+    const senior = this.authorizingAdds[0];
     return senior?.endedBy && senior.user;
   }
 
   tasksOf(admin: Address): Task[] {
-    const rank = this.powerful.findIndex(({ user, endedBy }) => user === admin && !endedBy);
-    return [...this.linkTasks(), ...this.powerful.slice(rank).flatMap(junior => this.endPower(admin, junior))];
+    const rank = this.authorizingAdds.findIndex(({ user, endedBy }) => user === admin && !endedBy);
+    return [...this.linkTasks(), ...this.authorizingAdds.slice(rank).flatMap(junior => this.endPower(admin, junior))];
   }
 
   private indexOf({ add }: Grant): number {

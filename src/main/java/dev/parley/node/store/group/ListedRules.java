@@ -172,11 +172,13 @@ final class ListedRules {
 
   /** Whether a banned admin of the network has joined, and needs the add that lifts the ban. */
   boolean awaitsUnban(Address key) {
+    if (roster.standing(key) != Standing.ADMIN
+        || rows.role(chat, key) != null
+        || !rows.hasBan(chat, key)) {
+      return false;
+    }
     Hash link = link();
     return link != null
-        && roster.standing(key) == Standing.ADMIN
-        && rows.role(chat, key) == null
-        && rows.hasBan(chat, key)
         && rows.addedBy(chat, link)
             .filter(join -> join.getValue().equals(key))
             .map(join -> rows.place(chat, join.getKey()))

@@ -65,8 +65,8 @@ public final class RosterHistory {
       return new RosterQuery.Ops(retired.leavesOf(asked.key()));
     } else if (query instanceof RosterQuery.Leaves asked) {
       return new RosterQuery.Ops(leaves(asked));
-    } else if (query instanceof RosterQuery.LeavesWithoutEnd) {
-      return new RosterQuery.Ops(leavesWithoutEnd(roster));
+    } else if (query instanceof RosterQuery.AddsOfDepartedAdmins) {
+      return new RosterQuery.Ops(addsOfDepartedAdmins(roster));
     } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
       return new RosterQuery.Ops(joinsOfNewAdmins(roster));
     } else if (query instanceof RosterQuery.AddOfFirstAdmin) {
@@ -85,11 +85,13 @@ public final class RosterHistory {
         .toList();
   }
 
-  private List<Hash> leavesWithoutEnd(GroupRow roster) {
+  private List<Hash> addsOfDepartedAdmins(GroupRow roster) {
     return groups
         .leftAfter(id, new Seniority(0, roster.created()))
-        .flatMap(key -> groups.leavesOf(id, key))
-        .filter(leave -> place(leave) != null)
+        .distinct()
+        .flatMap(key -> groups.member(id, key).membership().grants().stream())
+        .filter(grant -> grant.power() && !grant.isOpen())
+        .map(grant -> grant.place().op())
         .toList();
   }
 

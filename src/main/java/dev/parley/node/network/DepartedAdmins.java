@@ -15,20 +15,20 @@ import org.slf4j.LoggerFactory;
  * that, the former admin could still sign ops that count, with the help of a node. For use on one
  * context only.
  */
-final class RetiredAdmins {
-  private static final Logger LOG = LoggerFactory.getLogger(RetiredAdmins.class);
+final class DepartedAdmins {
+  private static final Logger LOG = LoggerFactory.getLogger(DepartedAdmins.class);
 
   private final ThisNode node;
   private final Hash network;
   private final ReaderClient reader;
 
-  /** The leaves that the last op was for. If they still have no end, another would not help. */
+  /** The adds that the last op was for. If they still have no end, another would not help. */
   private List<Hash> confirmed = List.of();
 
   private boolean isRunning;
   private boolean runsAgain;
 
-  RetiredAdmins(ThisNode node, Hash network) {
+  DepartedAdmins(ThisNode node, Hash network) {
     this.node = node;
     this.network = network;
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
@@ -42,8 +42,8 @@ final class RetiredAdmins {
     }
     isRunning = true;
     reader
-        .rosterOps(new RosterQuery.LeavesWithoutEnd())
-        .compose(leaves -> confirmed.containsAll(leaves) ? Future.succeededFuture() : end(leaves))
+        .rosterOps(new RosterQuery.AddsOfDepartedAdmins())
+        .compose(adds -> confirmed.containsAll(adds) ? Future.succeededFuture() : end(adds))
         .onFailure(e -> LOG.warn("cannot end the power of a former admin: {}", e.getMessage()))
         .onComplete(
             done -> {
@@ -54,13 +54,12 @@ final class RetiredAdmins {
             });
   }
 
-  private Future<Void> end(List<Hash> leaves) {
+  private Future<Void> end(List<Hash> adds) {
     return OpWriter.ofRoot(node, network)
         .compose(
             root ->
                 root == null
                     ? Future.succeededFuture()
-                    : root.make(Change.configure(Terms.NONE))
-                        .onSuccess(done -> confirmed = leaves));
+                    : root.make(Change.configure(Terms.NONE)).onSuccess(done -> confirmed = adds));
   }
 }
