@@ -84,10 +84,7 @@ final class KeyMaker {
     }
     Making making = new Making(ChatKey.random(audience.state(isShared), nowMs, isShared));
     keyrings.update(
-        audience.chat(),
-        ring -> {
-          ring.add(making.key, client.address(), null, null, nowMs);
-        });
+        audience.chat(), ring -> ring.add(making.key, client.address(), null, null, nowMs));
     unfinished.put(audience.chat(), making);
     return making;
   }
