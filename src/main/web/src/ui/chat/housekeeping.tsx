@@ -8,7 +8,10 @@ import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { startOver } from '../shared/route';
-import { t } from '../shared/texts';
+import { splitAtValues, t } from '../shared/texts';
+
+/** Leaves room for a prefix within the 256 bytes of a title. */
+const OLD_TITLE_CHARS = 56;
 
 export function HousekeepingStrip({ chat }: { chat: Chat }): JSX.Element | null {
   const { groups } = useParley();
@@ -24,9 +27,12 @@ export function HousekeepingStrip({ chat }: { chat: Chat }): JSX.Element | null 
       />
     ));
   const recreate = async (): Promise<void> => {
+    const title = [...chat.conversation.value.title].slice(0, OLD_TITLE_CHARS).join('');
     const next = await groups.recreate(chat.id, []);
     await groups.trustSenior(chat.id);
     startOver({ at: 'chat', chat: next });
+    // Otherwise members could not tell the two groups apart, and would go on writing in the unsafe one.
+    await groups.rename(chat.id, splitAtValues(t('housekeeping.oldTitle', { title })).join(''));
   };
   const replace = (): void =>
     present(close => (

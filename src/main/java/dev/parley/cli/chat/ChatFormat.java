@@ -205,8 +205,7 @@ final class ChatFormat {
   }
 
   private static String rejected(Rejected rejected) {
-    return "!! the node sent something whose signature is wrong: "
-        + Printable.of(rejected.id() + " " + rejected.reason());
+    return "!! not shown: " + Printable.of(rejected.id() + " " + rejected.reason());
   }
 
   /** The lines of an inbox. The chats of strangers come last, under a heading. */

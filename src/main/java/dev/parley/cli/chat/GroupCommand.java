@@ -164,7 +164,7 @@ final class GroupCommand extends Command {
       super(
           "Recreate a group with the same title, description, picture, timer, history setting, members and roles, and notify the old group.",
           "Use this if the creator's key was stolen, since nobody can remove the creator.",
-          "Prints the new chat id.");
+          "Prints the new chat id. Give the old group another title, so that nobody confuses them.");
     }
 
     @Override
