@@ -1,12 +1,16 @@
 /** Removals and leaves hold after a restore, and against hostile admins and nodes. */
 import assert from 'node:assert/strict';
-import { addBackdated, lieTo } from './histories/adversaries';
+import { addBackdated, hideRemovals, lieTo } from './histories/adversaries';
+import { nameIn } from './histories/app';
 import { MINUTE, SECOND } from './histories/clock';
 import * as deeds from './histories/deeds';
+import type { Device } from './histories/device';
 import { endRound, judge, judgeAfterRestart } from './histories/judge';
 import { KeyOracle } from './histories/key-oracle';
+import type { Room } from './histories/record';
 import { say, shown, story, storyOfBoth } from './histories/story';
-import { badGateway, MESSAGE, type Request } from './histories/wire';
+import type { Tab } from './histories/tab';
+import { badGateway, jsonIn, MESSAGE, type Request } from './histories/wire';
 
 storyOfBoth('a removed member gets no key from a device that has a join which the admin never saw', 1, async cast => {
   const { world, kind, a, ada, ben, club } = cast;
@@ -115,6 +119,77 @@ storyOfBoth('an unanswered text is encrypted again if a removal arrives before i
   }
 
   assert.deepEqual(shown(await judge(world), ada, club), ['t1', 't2']);
+});
+
+/** Writes a text that needs a new key, and returns the addresses to which the device grants that key. */
+async function granteesOfText(device: Device, room: Room): Promise<Set<string>> {
+  const grantees: string[] = [];
+  device.trap(/^POST \/groups\/\w+\/(messages|control)$/, Infinity, (request, pass) => {
+    grantees.push(...(jsonIn(request.init).to ?? []));
+    return pass();
+  });
+  lieTo(device, 'ignores conditions');
+  await say(device, room);
+  return new Set(grantees);
+}
+
+const addressesOf = (...devices: Device[]) => new Set(devices.map(({ person }) => person.address));
+
+async function lockOut({ app, world, person }: Device): Promise<void> {
+  await app.finish((app as Tab).parley.lostDevice.lockOut());
+  await world.settle();
+  Object.assign(person, await app.account());
+}
+
+storyOfBoth('a node cannot hide a removal from the network from its author', 1, async cast => {
+  const { world, ada, ben, cem } = cast;
+  const trip = (await deeds.createGroup(ben, 'Trip', [ada.person, cem.person], false))!;
+  await hideRemovals(ada);
+  await deeds.expel(ada, cem.person);
+  // The Java client goes on writing if it cannot download the roster.
+  if (cast.kind === 'Java') ada.trap(/^GET \/network\/successors/, Infinity, async () => Response.json({}));
+  await world.settle();
+
+  assert.deepEqual(await granteesOfText(ada, trip), addressesOf(ada, ben));
+});
+
+for (const hlc of [undefined, '1'])
+  storyOfBoth(`a removal holds for its author although the node confirms it with the HLC ${hlc}`, 1, async cast => {
+    const { ada, ben, cem, club } = cast;
+    await hideRemovals(ada);
+    ada.trap(/^POST \/groups\/\w+\/ops$/, 1, async (_, pass) => {
+      const { results } = await (await pass()).json();
+      return Response.json({ results: [{ ...results[0], hlc }] });
+    });
+    assert.ok(await deeds.remove(ada, club, cem.person));
+
+    assert.deepEqual(await granteesOfText(ada, club), addressesOf(ada, ben));
+  });
+
+story('a node cannot hide a lock-out from the device that has made it', 1, async ({ ada, ben }) => {
+  const juniors = await deeds.createListed(ada, 'Juniors');
+  await deeds.join(ben, juniors);
+  await hideRemovals(ben);
+  await lockOut(ben);
+
+  assert.deepEqual(await granteesOfText(ben, juniors), addressesOf(ada, ben));
+});
+
+story('a restore loses neither the removals nor the group of an admin who has a new key', 1, async cast => {
+  const { world, a, ada, ben, cem } = cast;
+  const trip = (await deeds.createGroup(ben, 'Trip', [ada.person, cem.person], false))!;
+  await world.settle();
+  await world.servers.backUp(a);
+  await deeds.remove(ben, trip, cem.person);
+  await lockOut(ben);
+  await world.servers.restore(a);
+  await world.settle(2 * MINUTE);
+  const laptop = (await deeds.anotherDevice(ada, 'Java', a))!;
+  await world.settle();
+
+  assert.deepEqual(await granteesOfText(laptop, trip), addressesOf(ada, ben));
+  const { name } = await say(ben, trip);
+  assert.ok((await deeds.enter(ada, trip))!.messages.map(nameIn).includes(name));
 });
 
 story('the key oracle finds a grant and a text for the members before a removal', 1, async cast => {

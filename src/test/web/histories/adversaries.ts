@@ -73,3 +73,30 @@ export function lieTo(device: Device, lie: Lie): void {
   device.wasLiedTo = true;
   device.filters.push(LIES[lie]);
 }
+
+/** Lets the device's node omit all removals and leaves of people from its events and lists of ops. */
+export async function hideRemovals(device: Device): Promise<void> {
+  device.wasLiedTo = true;
+  device.trap(/^GET \/events$/, Infinity, async (_, pass) => {
+    const answer = await pass();
+    const filter = new TransformStream<Uint8Array, Uint8Array>({
+      transform(chunk, output) {
+        if (!Buffer.from(chunk).includes('"remove"')) output.enqueue(chunk);
+      },
+    });
+    return new Response(answer.body!.pipeThrough(filter), answer);
+  });
+  const hidden = new Map<string, readonly string[]>();
+  const visible = (id: string): string[] => hidden.get(id)?.flatMap(visible) ?? [id];
+  device.trap(/^GET \/(groups\/\w+\/ops|network\/successors)$/, Infinity, async (_, pass) => {
+    const answer = await pass();
+    if (!answer.ok) return answer;
+    const page: { ops: WireOp[]; heads?: string[] } = await answer.json();
+    for (const { op, op_id, role, prev } of page.ops)
+      if (op === 'remove' && role === 'member') hidden.set(op_id, prev!);
+    const ops = page.ops.filter(({ op_id }) => !hidden.has(op_id));
+    return Response.json({ ...page, ops, heads: page.heads?.flatMap(visible) });
+  });
+  device.app.streams.forEach(stream => stream.cut());
+  await device.world.settle();
+}

@@ -19,6 +19,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
@@ -206,13 +207,21 @@ public final class AnswerReader {
     return receipt(results.get(0), "op_id", sent.get(0));
   }
 
-  /** The ops of an answer that {@link #opReceipt} has checked, as far as it has their stamps. */
+  /** The ops of an answer that {@link #opReceipt} has checked, with their HLC timestamps. */
   static List<MemberOp> stamped(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     return IntStream.range(0, sent.size())
         .mapToObj(i -> sent.get(i).stamped(receipt(results.get(i), "op_id", sent.get(i)).hlc()))
-        .filter(op -> op.hlc() != 0)
+        .map(AnswerReader::withValidHlc)
         .toList();
+  }
+
+  /** A missing or invalid timestamp must not make the device drop the user's own op. */
+  private static MemberOp withValidHlc(MemberOp op) {
+    long ts = op.signed().originTs();
+    return Math.abs(Hlc.physicalMs(op.hlc()) - ts) <= Limits.MAX_STAMP_DISTANCE_MS
+        ? op
+        : op.stamped(Hlc.of(ts, 0));
   }
 
   /** Throws an {@link ApiException} for the first op of a batch that the node rejected. */

@@ -64,6 +64,9 @@ const matches =
 export const isAddress = matches(/^0x[0-9a-f]{40}$/);
 export const isHash = matches(/^[0-9a-f]{64}$/);
 export const isHlc = matches(/^(0|[1-9][0-9]{0,18})$/);
+/** Whether a node may give this HLC timestamp to a record that was signed at `ts`. */
+export const isHlcFor = (hlc: unknown, ts: number): hlc is string =>
+  isHlc(hlc) && Math.abs(timeOf(hlc) - ts) <= MAX_STAMP_ERROR_MS;
 const isTime = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
 const isNonce = matches(/^[0-9a-f]{32}$/);
 export const isPeerId = matches(/^[0-9A-Za-z]{53}$/);
@@ -85,7 +88,7 @@ function checkSignature(record: WireRecord, author: Address, kind: RecordKind, c
   const { ts, hlc, origin, sig, sig_version: version } = record;
   require(isTime(ts) && isHlc(hlc) && isPeerId(origin), 'fields');
   require(typeof sig === 'string' && (version === 1 || version === 2), 'fields');
-  require(Math.abs(timeOf(hlc) - ts) <= MAX_STAMP_ERROR_MS, 'stamped at another time than signed');
+  require(isHlcFor(hlc, ts), 'stamped at another time than signed');
   const text = signingString({ record: kind, content }, author, ts, origin);
   require(isSignedBy(author, text, record), 'the signature is not the author’s');
 }

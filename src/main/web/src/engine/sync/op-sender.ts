@@ -2,9 +2,10 @@
 import type { ChatId } from '../../model';
 import { sleep } from '../base/environment';
 import { MAX_HEADS, type Op } from '../protocol/group';
-import { opContent, type OpFields, opId } from '../protocol/records';
+import { hlcAt, opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
-import { isHash, isHlc, type WireOp } from '../protocol/wire';
+import { isHash, isHlcFor, type WireOp } from '../protocol/wire';
+import { Groups } from './groups';
 import { type Api, ApiError, hasCode, type OpResult, Unreachable } from './node/api';
 import { OpVerifier } from './op-verifier';
 import type { Session } from './session';
@@ -45,6 +46,19 @@ interface Signing {
 export const storedOps = async ({ store }: Session, chat: ChatId): Promise<readonly Op[]> =>
   (await store.tables.group.read(chat))?.ops ?? [];
 
+/** Like {@link sendOps}, and adds the ops to the stored ones, so that the node cannot withhold them from their author. */
+export async function sendAndStoreOps(
+  session: Session,
+  chat: ChatId,
+  changes: readonly Change[],
+  seen: readonly string[],
+  options: SendOptions = {},
+): Promise<void> {
+  const known = await storedOps(session, chat);
+  const sent = await sendOps(session.api, chat, changes, seen, { ...options, known });
+  if (known.length > 0) await new Groups(session).arrived(chat, sent);
+}
+
 export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<Signing> {
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
@@ -84,8 +98,10 @@ export async function sendOps(
     const refusal = answer instanceof ApiError && answer;
     const taken = refusal ? Math.max(0, answer.results.findIndex(isRejected)) : ops.length;
     ops.slice(0, taken).forEach(({ id, node, signed }, i) => {
-      const hlc = answer.results[i]?.hlc;
-      if (isHlc(hlc)) sent.push({ ...signed, op_id: id, author: api.signer.address, origin: node, hlc });
+      // An invalid timestamp must not make the device drop the user's own op.
+      const reported = answer.results[i]?.hlc;
+      const hlc = isHlcFor(reported, signed.ts) ? reported : hlcAt(signed.ts);
+      sent.push({ ...signed, op_id: id, author: api.signer.address, origin: node, hlc });
     });
     if (taken > 0) {
       const { done, unnamed } = rests[taken - 1]!;

@@ -84,7 +84,20 @@ final class VerifiedRoster {
     if (view().cursor() == null || askedMs == 0) {
       find();
     }
+    applyStoredOps();
     return view();
+  }
+
+  /**
+   * Applies the user's own ops and those of events, even if the node refuses to list the roster.
+   */
+  private synchronized void applyStoredOps() {
+    Hash network = network();
+    List<MemberOp> ops = network == null ? List.of() : groups.known(network).ops();
+    if (ops.size() > known.roster().ops().size()) {
+      known =
+          new Known(network, null, Roster.of(ops, GroupState.of(ops)).at(known.roster().cursor()));
+    }
   }
 
   /** A roster that cannot be read must not end all chats, so messages no longer name its cursor. */

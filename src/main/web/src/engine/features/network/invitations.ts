@@ -1,4 +1,4 @@
-/** The links of a group or of the roster, as the node lists them. Nothing here resolves the chat's ops. */
+/** The links of a group or of the roster, as the node lists them. This also works if the ops cannot be resolved. */
 import { type Address, type ChatId, Refusal, type Time } from '../../../model';
 import type { LinkState } from '../../../network';
 import type { Environment } from '../../base/environment';
@@ -7,7 +7,7 @@ import type { GroupKind } from '../../protocol/records';
 import { isAddress, isHash } from '../../protocol/wire';
 import { hasCode } from '../../sync/node/api';
 import { problemOf } from '../../sync/node/problems';
-import { type Change, sendOps, type SendOptions, storedOps } from '../../sync/op-sender';
+import { type Change, sendAndStoreOps, type SendOptions } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 
 /** The node lists up to 100 links on a page. */
@@ -79,7 +79,7 @@ export async function changeAsAdmin(
   for (let attempt = 0; ; attempt++) {
     const { heads } = await firstPage(session, id);
     try {
-      await sendOps(session.api, id, ops, heads, { ...options, known: await storedOps(session, id) });
+      await sendAndStoreOps(session, id, ops, heads, options);
       return;
     } catch (e) {
       if (!hasCode(e, 'stale_prev') || attempt > 0) throw e;
@@ -108,6 +108,5 @@ export const endLink = (session: Session, place: Place, link: Address, confirmed
 /** Ends a link with an op that is after none of its joins, which makes them void. */
 export async function voidLink(session: Session, { id, kind }: Place, { address, op_id }: Invitation): Promise<void> {
   const { own_adds: own } = await firstPage(session, id);
-  const known = await storedOps(session, id);
-  await sendOps(session.api, id, [{ ...removal(address), kind }], [...own, op_id], { known, undo: true });
+  await sendAndStoreOps(session, id, [{ ...removal(address), kind }], [...own, op_id], { undo: true });
 }

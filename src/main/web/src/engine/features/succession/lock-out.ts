@@ -23,7 +23,7 @@ import { listedPerson, type NetworkState } from '../../sync/network';
 import { ApiError, hasCode } from '../../sync/node/api';
 import { conversationPages } from '../../sync/node/conversations';
 import { isTemporary } from '../../sync/node/problems';
-import { sendOps, storedOps } from '../../sync/op-sender';
+import { sendAndStoreOps } from '../../sync/op-sender';
 import { namedBy } from '../../sync/roster';
 import type { Session } from '../../sync/session';
 import { newEntropy, signingKey } from '../keys/words';
@@ -224,12 +224,11 @@ async function leaveRoster(parts: LockOutParts, next: Signer): Promise<void> {
   );
   // Only an admin can name more than one op holds, with a chain of ops.
   const names = role === 'admin' ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
-  await sendOps(
-    session.api,
+  await sendAndStoreOps(
+    session,
     id,
     [{ op: 'remove', target: session.self, role: 'member', kind: 'network', terms }],
     names,
-    { known: await storedOps(session, id) },
   );
 }
 

@@ -3,7 +3,7 @@ import type { Address, Time } from '../../../model';
 import type { LostAccount } from '../../../succession';
 import { tolerate } from '../../base/errors';
 import type { Groups } from '../../sync/groups';
-import { sendOps } from '../../sync/op-sender';
+import { sendAndStoreOps } from '../../sync/op-sender';
 import type { People } from '../../sync/people';
 import type { Roster } from '../../sync/roster';
 import { Directory, type DirectoryParts } from '../network/directory';
@@ -50,6 +50,6 @@ export async function undoLost(parts: LostAccountParts, key: Address, since: Tim
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
     const roster = await groups.fetchRoster(id);
     const plan = planUndo(roster, groups.require(id, roster.ops), session.self, admin, since, session.env.now());
-    if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { known: roster.ops, undo: true });
+    if (plan) await sendAndStoreOps(session, id, [plan.removal], plan.seen, { undo: true });
   }
 }

@@ -62,13 +62,27 @@ public final class HandBackPermissions {
   }
 
   /**
-   * An admin may bring the ops of somebody who has since left the network. Without them, no later
-   * op of the group would have its past. A node is the author of ops in its listed groups.
+   * An admin or the successor may bring the ops of a key that has since left the network. Without
+   * them, no later op of the group would have its past. A node is the author of ops in its listed
+   * groups.
    */
   private boolean isAuthorAdmitted(MemberOp op) {
     return isInNetwork(op.author())
         || !op.chat().equals(roster.id())
-            && (roster.standing(op.author()) == Standing.NODE || isCallerAdmin(op.chat()));
+            && (roster.standing(op.author()) == Standing.NODE
+                || isCallerAdmin(op.chat())
+                || isCallerSuccessorOf(op.author()));
+  }
+
+  private boolean isCallerSuccessorOf(Address key) {
+    return isInNetwork(caller)
+        && roster.retired().predecessors(caller).stream()
+            .takeWhile(this::hasUndisputedSuccessor)
+            .anyMatch(key::equals);
+  }
+
+  private boolean hasUndisputedSuccessor(Address key) {
+    return roster.retired().leavesOf(key).size() == 1 && !roster.retired().isReplaced(key);
   }
 
   /** Why a create is refused; null if it is not. A second one could displace the first. */
@@ -163,15 +177,25 @@ public final class HandBackPermissions {
   public Refusal atFirstSight(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
+      // After the leave, nobody could bring its author's earlier ops. A key that is out reads
+      // nothing meanwhile.
+      if (rows.role(chat, op.author()) == Role.ADMIN
+          && !isInNetwork(op.author())
+          && !hasAncestors(op)) {
+        return Refusal.STALE_PREV;
+      }
       return revocableBy(op).findAny().isPresent() ? null : Refusal.NOT_MEMBER;
     }
     if (!isByAdmin(op) || !ListedRules.isByNodeIfItMustBe(rows, roster, chat, GroupOp.of(op))) {
       return Refusal.NOT_ADMIN;
     }
-    boolean isComplete =
-        storedPrev(op).stream()
-            .allMatch(id -> rows.op(chat, id) != null && rows.awaitedBy(chat, id) == null);
-    return isComplete ? null : Refusal.STALE_PREV;
+    return hasAncestors(op) ? null : Refusal.STALE_PREV;
+  }
+
+  private boolean hasAncestors(MemberOp op) {
+    Hash chat = op.chat();
+    return storedPrev(op).stream()
+        .allMatch(id -> rows.op(chat, id) != null && rows.awaitedBy(chat, id) == null);
   }
 
   /** Whether an op would count as that of a present admin, if the held ops were stored. */
