@@ -192,6 +192,28 @@ story('a restore loses neither the removals nor the group of an admin who has a 
   assert.ok((await deeds.enter(ada, trip))!.messages.map(nameIn).includes(name));
 });
 
+story('a removal from the network holds after an undo has voided the join that it revoked', 1, async cast => {
+  const { world, a, ada, ben, cem } = cast;
+  const admin = await (ada.app as Tab).parley.admin();
+  await ada.app.finish(admin.setRole(cem.person.address, 'admin'));
+  await world.settle(2 * MINUTE);
+  const undoSince = world.clock.now() - SECOND;
+  world.networkLink = await cem.app.makeLink();
+  const dora = (await deeds.newcomer(world, 'Dora', 'page', a))!;
+  await world.settle();
+  const writers = [ben, (await deeds.anotherDevice(ben, 'Java', a))!];
+  const groups: Room[] = [];
+  for (const { kind } of writers) groups.push((await deeds.createGroup(ben, kind, [dora.person], true))!);
+  await deeds.expel(ada, dora.person);
+  await ada.app.finish(admin.replace(cem.person.address, { undoSince }));
+  await world.settle();
+
+  for (const [i, writer] of writers.entries())
+    assert.deepEqual(await granteesOfText(writer, groups[i]!), addressesOf(ben), writer.kind);
+  assert.deepEqual(await granteesOfText(ben, groups[1]!), new Set(), 'both clients compute the same state');
+  await assert.rejects(dora.app.finish(dora.app.join(await ada.app.makeLink(), 'Dora')));
+});
+
 story('the key oracle finds a grant and a text for the members before a removal', 1, async cast => {
   const { world, ada, ben, cem, club } = cast;
   const requests: Request[] = [];

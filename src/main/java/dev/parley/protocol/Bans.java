@@ -50,6 +50,10 @@ final class Bans {
 
   /** Returns the earliest ban of each join that has one. */
   Map<Integer, Integer> revokersOf(BitSet limitedOps) {
+    if (graph.op(0).kind() == ChatKind.NETWORK) {
+      // The target of a roster's ban is locked out whatever joins it has.
+      return Map.of();
+    }
     Map<Integer, Integer> revokers = new HashMap<>();
     for (List<Integer> joins : Chunks.of(addsOfBannedUsers(limitedOps), Pasts.AT_ONCE)) {
       pasts.mark(joins, 0);

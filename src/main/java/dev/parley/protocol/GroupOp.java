@@ -81,16 +81,12 @@ public record GroupOp(
   }
 
   /**
-   * Whether this op, if authorized, also revokes unseen joins of its target. A roster has a
-   * stricter rule of its own, and the node of a listed group only mirrors the roster.
+   * Whether this op, if authorized, also holds against unseen joins of its target. The node of a
+   * listed group only mirrors the roster.
    */
   public boolean isBanIn(GroupOp create) {
     boolean isByNode = create.terms.has(Term.LISTED) && author.equals(create.author);
-    return type == OpType.REMOVE
-        && !role.isLimited()
-        && !target.equals(author)
-        && create.kind != ChatKind.NETWORK
-        && !isByNode;
+    return type == OpType.REMOVE && !role.isLimited() && !target.equals(author) && !isByNode;
   }
 
   /** The new key that a leave names; null for any other op. It has a meaning only in a roster. */

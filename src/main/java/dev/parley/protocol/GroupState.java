@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * @param limitedOps the ops that count because an invitation or a node may sign them
  * @param revokers for each revoked Add: the op that revokes it first
  * @param leaves those of the revokers that do not count: their author left or stepped down
- * @param bans the removals in force that also revoke unseen joins
+ * @param bans the removals in force that also hold against unseen joins
  * @param users everybody who was ever a member
  * @param limited the Adds of invitations and nodes that count, by id, oldest first
  */

@@ -7,6 +7,7 @@ import { append } from '../base/lists';
 import { MINUTE } from '../base/time';
 import { type GroupState, hasEffect, isByNode, membershipsOf, membersOf, type Op, roleOf } from '../protocol/group';
 import { compareHlc, isLimited, timeOf } from '../protocol/records';
+import { removesAnother } from '../protocol/rules/bans';
 import { Graph } from '../protocol/rules/graph';
 import { keyChangesOf } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
@@ -111,11 +112,11 @@ function snapshotOf(id: ChatId, ops: readonly Op[]): Pick<GroupLog, 'members' | 
   const state = resolved(ops)!;
   if (state.create.kind !== 'network') return { members: [...membersOf(state).keys()], out: [] };
   const [roster, users] = [keyChangesOf(id, ops)!, [...state.byUser.keys()]];
-  return { members: users.filter(user => roster.isMember(user)), out: users.filter(user => roster.isOut(user)) };
+  const out = new Set([...users.filter(user => roster.isOut(user)), ...roster.removed]);
+  return { members: users.filter(user => roster.isMember(user)), out: [...out] };
 }
 
-const isBan = (op: Op, state: GroupState): boolean =>
-  op.op === 'remove' && isAboutMember(op) && op.author !== op.target && !isByNode(op, state);
+const isBan = (op: Op, state: GroupState): boolean => removesAnother(op) && !isByNode(op, state);
 
 /** The members with a removal from which none of their adds descends. A join descends from the add of its link. */
 function returnedMembers(

@@ -9,7 +9,8 @@ import java.util.List;
 /**
  * What a device knows of its private network.
  *
- * @param removals the ops that took a person's add back first, or have retired a key
+ * @param removals the ops that took a person's add back first, have retired a key, or have removed
+ *     a key without such an add
  * @param cursor up to which the node's ops were read; null if the device does not follow them there
  */
 record Roster(List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, String cursor) {
@@ -20,6 +21,10 @@ record Roster(List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, S
     KeyChanges changes = KeyChanges.of(ops, state);
     List<MemberOp> removals = new ArrayList<>(Removals.firstRevokers(ops, state));
     removals.addAll(Removals.retirements(ops, state, changes::isRetired));
+    ops.stream()
+        .filter(
+            op -> state.bans().contains(op.key()) && !state.membership(op.target()).hasEndedGrant())
+        .forEach(removals::add);
     return new Roster(ops, changes, removals, null);
   }
 

@@ -49,13 +49,18 @@ public final class KeyChanges {
   /** The joins by links with approval. */
   private final Set<Hash> requests;
 
+  /** The targets of the admins' removals, even if their adds have become unauthorized since. */
+  private final Set<Address> banned;
+
   private record Replacement(Hash link, Address admin, Set<Address> joined, Set<Hash> joins) {}
 
   private KeyChanges(
       GroupState state,
       Map<Address, Map<Address, Boolean>> successors,
       Map<Address, List<Replacement>> replacements,
-      Set<Hash> requests) {
+      Set<Hash> requests,
+      Set<Address> banned) {
+    this.banned = banned;
     this.requests = requests;
     this.state = state;
     this.successors = successors;
@@ -100,7 +105,12 @@ public final class KeyChanges {
         by.joins().add(op.key());
       }
     }
-    return new KeyChanges(state, successors, replacements, requests(ops, state));
+    Set<Address> banned =
+        ops.stream()
+            .filter(op -> state.bans().contains(op.key()))
+            .map(MemberOp::target)
+            .collect(Collectors.toSet());
+    return new KeyChanges(state, successors, replacements, requests(ops, state), banned);
   }
 
   private static Set<Hash> requests(List<MemberOp> ops, GroupState state) {
@@ -128,7 +138,7 @@ public final class KeyChanges {
 
   /** Whether a key has left or was removed. A join by a link does not bring it back. */
   private boolean isRemoved(Address key) {
-    return state.membership(key).hasEndedGrant() && !isHeldByAdmin(key);
+    return (state.membership(key).hasEndedGrant() || banned.contains(key)) && !isHeldByAdmin(key);
   }
 
   private boolean isHeldByAdmin(Address key) {

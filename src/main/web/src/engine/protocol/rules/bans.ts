@@ -1,10 +1,15 @@
 /** Which removals also revoke joins that they have not seen, so that nobody returns by an old link. */
 import type { Address } from '../../../model';
 import { append } from '../../base/lists';
+import type { Op } from '../group';
 import { isLimited } from '../records';
 import { hasFlag, Term } from '../terms';
 import type { Powers } from './admins';
 import type { Graph } from './graph';
+
+/** Whether an op is the removal of a person by somebody else. */
+export const removesAnother = ({ op, role, author, target }: Op): boolean =>
+  op === 'remove' && !isLimited(role) && author !== target;
 
 /** Returns a test of whether an op bans a join of its target. Both are given by index. */
 export function findBans(graph: Graph, powers: Powers): (removal: number, join: number) => boolean {
@@ -13,10 +18,10 @@ export function findBans(graph: Graph, powers: Powers): (removal: number, join: 
   if (create.kind === 'network') return () => false;
   const bans = new Set<number>();
   const adminsAdds = new Map<Address, number[]>();
-  graph.ops.forEach(({ op, role, author, target }, i) => {
-    if (powers[i] === undefined || isLimited(role)) return;
-    if (op === 'add') append(adminsAdds, target, i);
-    if (op === 'remove' && author !== target) bans.add(i);
+  graph.ops.forEach((op, i) => {
+    if (powers[i] === undefined) return;
+    if (op.op === 'add' && !isLimited(op.role)) append(adminsAdds, op.target, i);
+    if (removesAnother(op)) bans.add(i);
   });
   // A join names only its link, so it is after a ban exactly if its link is.
   if (!hasFlag(create, Term.listed)) return (removal, join) => bans.has(removal) && !graph.isAfter(join, removal);

@@ -9,6 +9,7 @@ import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../
 import { isLimited, timeOf } from '../records';
 import { isSignedBy } from '../signing';
 import { addressIn, hasFlag, limitIn, readTerms, Term } from '../terms';
+import { removesAnother } from './bans';
 import { resolved } from './resolve';
 
 export interface Succession {
@@ -54,6 +55,8 @@ export class KeyChanges {
   private readonly joinsWithApproval: ReadonlySet<Grant>;
   /** The listed groups that all people join, in the order in which the admins have named them. */
   readonly groupsForEveryone: readonly ChatId[];
+  /** The admins' removals of each person, even if her adds have become unauthorized since. */
+  private readonly bans = new Map<Address, Op[]>();
   private readonly consents = new Map<Op, boolean>();
 
   constructor(
@@ -63,6 +66,7 @@ export class KeyChanges {
   ) {
     const byId = new Map(ops.map(op => [op.op_id, op]));
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
+    for (const op of ops) if (removesAnother(op) && state.counting.has(op.op_id)) append(this.bans, op.target, op);
     for (const grant of state.grants) {
       const op = byId.get(grant.add)!;
       if (grant.role === 'invitation' && hasFlag(op, Term.admin)) this.forAdmins.push(grant);
@@ -85,7 +89,7 @@ export class KeyChanges {
     return [...new Set([...this.leaves.keys(), ...this.invitations.keys()])];
   }
 
-  /** The ops that have first taken back a person's add, or retired a key. */
+  /** The ops that have first taken back a person's add, removed a key without such an add, or retired a key. */
   get removals(): Op[] {
     const retirementOf = (key: Address): Op =>
       this.leaves
@@ -94,7 +98,10 @@ export class KeyChanges {
         .sort((a, b) => a.ts - b.ts || (a.op_id < b.op_id ? -1 : 1))[0] ??
       this.ops.find(({ op_id }) => op_id === this.byAdmins(key)[0]!.add)!;
     const ends = this.state.memberships.flatMap(({ endedBy }) => endedBy ?? []);
-    return [...ends, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
+    const bans = [...this.bans].flatMap(([key, ops]) =>
+      membershipsOf(this.state, key).some(({ endedBy }) => endedBy) ? [] : ops,
+    );
+    return [...ends, ...bans, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
   }
 
   /** Whether an op is here with all that came before it. */
@@ -128,12 +135,14 @@ export class KeyChanges {
   isRemoved(key: Address): boolean {
     const adds = membershipsOf(this.state, key);
     const open = adds.filter(({ until }) => until === undefined);
-    return open.length < adds.length && open.every(({ byLink }) => byLink);
+    return (open.length < adds.length || this.bans.has(key)) && open.every(({ byLink }) => byLink);
   }
 
   /** The removed keys whose owners have no other, the latest to join first. */
   get removed(): Address[] {
-    return [...this.state.byUser.keys()].filter(key => this.isRemoved(key) && !this.isRetired(key)).reverse();
+    return [...new Set([...this.state.byUser.keys(), ...this.bans.keys()])]
+      .filter(key => this.isRemoved(key) && !this.isRetired(key))
+      .reverse();
   }
 
   /** Whether a key has come only by links with approval, and no admin has answered yet. */

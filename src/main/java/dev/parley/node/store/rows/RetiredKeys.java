@@ -36,8 +36,12 @@ public final class RetiredKeys {
 
   /** Whether a key is out whatever joins it has: it is retired, or has left, or was removed. */
   public boolean isLockedOut(Address key) {
-    return roster != null && groups.member(roster, key).hasLostRole() && !isHeldByAdmin(key)
-        || contains(key);
+    return roster != null && hasLeftOrWasRemoved(key) && !isHeldByAdmin(key) || contains(key);
+  }
+
+  /** A removal also counts if the add that it revoked has become unauthorized since. */
+  private boolean hasLeftOrWasRemoved(Address key) {
+    return groups.member(roster, key).hasLostRole() || groups.hasBan(roster, key);
   }
 
   /** An op that retires a key; null if it is not retired. */
