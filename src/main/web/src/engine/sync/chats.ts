@@ -190,6 +190,8 @@ export class Chats {
     // Another run may have derived it from more ops meanwhile.
     else if (JSON.stringify(derive(known)) !== JSON.stringify(known))
       await this.messages.rederive(id, old => (store.tables.group.at(id).peek()?.ops === ops ? derive(old) : old));
+    // The caller relies on the result, and that other run may not have ended.
+    if ((store.tables.group.at(id).peek()?.ops ?? ops) !== ops) return this.group(id);
     await this.storeMembers(this.table.at(id).peek()!, state);
     return this.table.at(id).peek();
   }
