@@ -175,7 +175,8 @@ class QuotaAttackTest {
     store.replica(stamped(text(user(51), 488)));
     store.local(text(ben, 88));
     roster.accepted(roster.add(root, user(9), Role.NODE, NONE));
-    roster.accepted(roster.add(root, user(9), Role.INVITATION, NONE));
+    // Only a peer can give a key a second role.
+    roster.replica(roster.add(root, user(9), Role.INVITATION, NONE));
     store.replica(stamped(text(user(9), 188)));
     roster.accepted(roster.remove(root, ben, Role.MEMBER, List.of()));
 
