@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -19,7 +20,7 @@ final class ExpiredRows {
   private final Column column;
   private final byte first;
 
-  /** The last row that was found; none is before it. Null if unknown. */
+  /** The last row that was found or skipped. Null if unknown. */
   private byte[] cursor;
 
   ExpiredRows(Database database, Column column, int first) {
@@ -30,6 +31,11 @@ final class ExpiredRows {
 
   /** The keys of the oldest rows before a time. The caller deletes them, or rewinds. */
   List<byte[]> next(long before, int limit) {
+    return next(before, limit, row -> true);
+  }
+
+  /** Returns the oldest rows that pass a filter. The others are skipped until the next rewind. */
+  List<byte[]> next(long before, int limit, Predicate<byte[]> filter) {
     byte[] end = at(before);
     List<byte[]> found = new ArrayList<>();
     try (RocksIterator rows = database.scan(column)) {
@@ -39,7 +45,9 @@ final class ExpiredRows {
         if (Arrays.compareUnsigned(row, end) >= 0) {
           break;
         }
-        found.add(row);
+        if (filter.test(row)) {
+          found.add(row);
+        }
         cursor = row;
       }
     }

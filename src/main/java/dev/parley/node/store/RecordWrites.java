@@ -103,7 +103,7 @@ public final class RecordWrites implements AutoCloseable {
     if (isPurged(record)) {
       return Outcome.refused(record.key(), Refusal.PURGED);
     }
-    if (record instanceof Message message && retention.hasDisappeared(message)) {
+    if (record instanceof Message message && retention.hasExpired(message)) {
       return Outcome.refused(record.key(), Refusal.EXPIRED);
     }
     long scanned = members.scannedRows();
@@ -133,7 +133,7 @@ public final class RecordWrites implements AutoCloseable {
       return Refusal.PURGED;
     }
     if (record instanceof Message message
-        && (retention.hasDisappeared(message)
+        && (retention.hasExpired(message)
             || message.signed().originTs() < clock.nowMs() - HandBackWriter.MAX_AGE_MS)) {
       return Refusal.EXPIRED;
     }

@@ -47,6 +47,12 @@ public final class Retention {
   /** The size of a message without its content, and of its rows in the indexes. */
   private static final int ROW_BYTES = 380;
 
+  /**
+   * How much longer a private node keeps addressed messages. They carry the chat keys, and a key is
+   * written with for up to 30 days.
+   */
+  private static final Duration ADDRESSED_EXTENSION = Duration.ofDays(31);
+
   private final Database database;
   private final Function<Domain, Duration> window;
   private final ExpiryClock time;
@@ -54,7 +60,12 @@ public final class Retention {
   /** Chooses the ranges. A counter would always miss the same one of two alternating chats. */
   private final SplittableRandom random = new SplittableRandom(0);
 
+  private final Duration addressedExtension;
   private final ExpiredRows messages;
+
+  /** Runs ahead of {@link #messages} in the same index, and skips the addressed ones. */
+  private final ExpiredRows unaddressed;
+
   private final ExpiredRows files;
   private final ExpiredRows disappeared;
 
@@ -68,6 +79,9 @@ public final class Retention {
     this.database = database;
     this.window = window;
     this.time = time;
+    this.addressedExtension =
+        database.options().network() == null ? Duration.ZERO : ADDRESSED_EXTENSION;
+    this.unaddressed = new ExpiredRows(database, Column.TIMELINE, Domain.MESSAGES.ordinal());
     this.messages = new ExpiredRows(database, Column.TIMELINE, Domain.MESSAGES.ordinal());
     this.files = new ExpiredRows(database, Column.TIMELINE, Domain.FILES.ordinal());
     this.disappeared = new ExpiredRows(database, Column.DIRECTIVES, DirectiveRows.UNTIL);
@@ -96,11 +110,22 @@ public final class Retention {
     return new Retention(database, null, null);
   }
 
-  /** The time before which records are deleted and not accepted any more; 0 for none. */
+  /**
+   * The time before which all records are deleted and refused; 0 for none. Anti-entropy sync
+   * compares the records from this time on.
+   */
   public long cutoffMs(Domain domain) {
+    return cutoffMs(domain, domain == Domain.MESSAGES ? addressedExtension : Duration.ZERO);
+  }
+
+  private long cutoffMs(Domain domain, Duration extension) {
     return time == null || !domain.expires()
         ? 0
-        : Admission.cutoffMs(time.nowMs(), window.apply(domain));
+        : Admission.cutoffMs(time.nowMs(), window.apply(domain).plus(extension));
+  }
+
+  private long unaddressedCutoff() {
+    return Hlc.of(cutoffMs(Domain.MESSAGES, Duration.ZERO), 0);
   }
 
   /** The time by which records expire; empty for a retention without limit. */
@@ -108,9 +133,14 @@ public final class Retention {
     return time == null ? OptionalLong.empty() : OptionalLong.of(time.nowMs());
   }
 
-  /** Whether the {@code until} of a message has passed, so that it is deleted and refused. */
-  boolean hasDisappeared(Message message) {
-    return time != null && message.directive().hasPassed(time.nowMs());
+  /** Whether a message is deleted and refused although it is not before the cutoff. */
+  boolean hasExpired(Message message) {
+    boolean isStamped = message.hlc() != 0;
+    return time != null
+        && (message.directive().hasPassed(time.nowMs())
+            || isStamped
+                && !message.directive().isAddressed()
+                && message.hlc() < unaddressedCutoff());
   }
 
   /**
@@ -147,7 +177,13 @@ public final class Retention {
     Set<Hash> chats = new HashSet<>();
     int count = expireDisappeared(batch, inbox, limit, chats);
     batch.write();
-    count += expireMessages(batch, inbox, limit - count, chats);
+    List<byte[]> oldest = messages.next(Hlc.of(cutoffMs(Domain.MESSAGES), 0), limit - count);
+    count += deleteMessages(batch, inbox, oldest, /* areOldest= */ true, chats);
+    if (!addressedExtension.isZero()) {
+      batch.write();
+      List<byte[]> rows = unaddressed.next(unaddressedCutoff(), limit - count, this::isUnaddressed);
+      count += deleteMessages(batch, inbox, rows, /* areOldest= */ false, chats);
+    }
     return new Expired(count + expireFiles(batch, limit - count), chats);
   }
 
@@ -170,9 +206,20 @@ public final class Retention {
     return rows.size();
   }
 
-  private int expireMessages(Batch batch, InboxRows inbox, int limit, Set<Hash> chats)
+  private boolean isUnaddressed(byte[] row) {
+    byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(idOf(row).view())).get(0);
+    return entry == null
+        || !MessageKeys.isAddressed(MessageKeys.of(idOf(row), IndexEntry.of(entry)));
+  }
+
+  /**
+   * Deletes messages, and returns their number.
+   *
+   * @param areOldest whether no earlier row of the timeline stays
+   */
+  private int deleteMessages(
+      Batch batch, InboxRows inbox, List<byte[]> rows, boolean areOldest, Set<Hash> chats)
       throws RocksDBException {
-    List<byte[]> rows = messages.next(Hlc.of(cutoffMs(Domain.MESSAGES), 0), limit);
     List<byte[]> entries =
         database.getReadable(Column.SEEN_MSG, rows.stream().map(row -> idOf(row).view()).toList());
     long bytes = 0;
@@ -184,7 +231,7 @@ public final class Retention {
         batch.delete(Column.TIMELINE, row);
       } else {
         IndexEntry seen = IndexEntry.of(entries.get(i));
-        byte[] key = delete(batch, row, seen);
+        byte[] key = delete(batch, row, seen, areOldest);
         bytes += seen.bytes() - AuthorBytes.RECORD_BYTES + ROW_BYTES;
         chats.add(MessageKeys.chatOf(key));
         try {
@@ -217,7 +264,8 @@ public final class Retention {
   }
 
   /** Deletes the message of a row of the timeline, and returns its key. */
-  private byte[] delete(Batch batch, byte[] row, IndexEntry seen) throws RocksDBException {
+  private byte[] delete(Batch batch, byte[] row, IndexEntry seen, boolean isOldest)
+      throws RocksDBException {
     Hash id = idOf(row);
     byte[] key = MessageKeys.of(id, seen);
     IndexedMessage held = MessageKeys.hasDirective(seen) ? IndexedMessage.find(database, id) : null;
@@ -232,7 +280,9 @@ public final class Retention {
     }
     if (random.nextInt(RANGE_EVERY) == 0) {
       batch.deleteRange(Column.MESSAGES, MessageKeys.at(MessageKeys.placeOf(key), 0), key);
-      batch.deleteRange(Column.TIMELINE, oldest(), row);
+      if (isOldest) {
+        batch.deleteRange(Column.TIMELINE, oldest(), row);
+      }
     }
     return key;
   }
@@ -242,6 +292,9 @@ public final class Retention {
     if (record.domain().expires()) {
       (record.domain() == Domain.FILES ? files : messages).stored(hlc);
     }
+    if (record instanceof Message message && !message.directive().isAddressed()) {
+      unaddressed.stored(hlc);
+    }
     if (record instanceof Message message && message.directive().until() != 0) {
       disappeared.stored(message.directive().until());
     }
@@ -250,6 +303,7 @@ public final class Retention {
   /** Lets the next deletion search from the beginning, as it must after a failed write. */
   void rewind() {
     messages.rewind();
+    unaddressed.rewind();
     files.rewind();
     disappeared.rewind();
   }

@@ -75,6 +75,10 @@ public final class MessageKeys {
     return keyOrPlace[0] == DIALOG;
   }
 
+  public static boolean isAddressed(byte[] keyOrPlace) {
+    return keyOrPlace[0] == ADDRESSED_IN_DIALOG || keyOrPlace[0] == ADDRESSED_IN_GROUP;
+  }
+
   private static byte[] place(byte kind, Hash chat) {
     return ByteBuffer.allocate(PLACE).put(kind).put(chat.view()).array();
   }
