@@ -307,6 +307,18 @@ export interface StandingRequest extends KeyRequest, Pick<Message, 'id' | 'autho
 export interface SentRequest extends KeyRequest, Pick<Message, 'id' | 'ts' | 'hlc'> {
   /** When this device last asked. A withdrawal does not count. */
   readonly asked: Time;
+  readonly isAnswered?: true | undefined;
+}
+
+/** A search of a chat's grants that has not found some keys. */
+export interface FailedSearch {
+  readonly keyIds: readonly string[];
+  /** A hash of the secret with which the grants were opened. */
+  readonly secretHash: string;
+  readonly round: string;
+  /** When all of these keys were sought for the first time, and for the last time. */
+  readonly first: Time;
+  readonly last: Time;
 }
 
 /** The key requests in a chat. */
@@ -315,6 +327,7 @@ export interface KeyRequests {
   readonly standing: readonly StandingRequest[];
   /** The last one of this device. */
   readonly sent?: SentRequest | undefined;
+  readonly failedSearch?: FailedSearch | undefined;
 }
 
 export interface OpCounts {

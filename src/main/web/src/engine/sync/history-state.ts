@@ -21,13 +21,17 @@ export function syncedFrom(session: Session, chat: Chat): string | undefined {
   return chat.synced?.round === roundOf(session, chat) ? chat.synced.from : undefined;
 }
 
-/** The time before which nothing is compared or fetched. */
-export function floorOf({ api, env, self, store }: Session, { peer, deleted, readableFrom = 0 }: Chat): Time {
+/** The time before which the node has deleted all messages. */
+export function cutoffOf({ api, env, store }: Session): Time {
   const days = store.messageDays.value;
   // Nodes delete by whole days.
-  const cutoff = days ? Math.floor((env.now() + api.clockErrorMs) / DAY - days) * DAY : 0;
+  return days ? Math.max(0, Math.floor((env.now() + api.clockErrorMs) / DAY - days) * DAY) : 0;
+}
+
+/** The time before which nothing is compared or fetched. */
+export function floorOf(session: Session, { peer, deleted, readableFrom = 0 }: Chat): Time {
   // The user's own dialog has the shared settings, which outlive a deletion of the notes.
-  return Math.max(0, cutoff, readableFrom, deleted && peer !== self ? timeOf(deleted.upTo) : 0);
+  return Math.max(cutoffOf(session), readableFrom, deleted && peer !== session.self ? timeOf(deleted.upTo) : 0);
 }
 
 /** Whether this device has all that the node lists of a chat, from a time on. */

@@ -40,6 +40,9 @@ final class GrantReader {
   /** A grant can reach a node long after its stamp, so a search begins anew after this time. */
   private static final long AGAIN_MS = Duration.ofMinutes(1).toMillis();
 
+  /** For this long, a restore or the end of a partition may still bring an old grant. */
+  private static final long LATE_GRANTS_MS = Duration.ofDays(7).toMillis();
+
   private final ParleyClientImpl client;
   private final Device device;
   private final Keyrings keyrings;
@@ -83,10 +86,28 @@ final class GrantReader {
       return ring;
     }
     addNewest(search);
+    long searchedUpTo = searchedUpTo(ring, wanted);
     for (int left = pages; left > 0 && !hasAll(ring, wanted) && !search.unread.isEmpty(); left--) {
-      ring = store(audience, search, nextPage(with, search));
+      List<Message> page = nextPage(with, search);
+      ring = store(audience, search, page);
+      if (page.stream().anyMatch(grant -> grant.hlc() < searchedUpTo)) {
+        break;
+      }
     }
     return ring;
+  }
+
+  /**
+   * Returns the HLC timestamp before which the grants are known to lack the keys, or 0. The device
+   * has read all grants before it sent its request.
+   */
+  private long searchedUpTo(Keyring ring, Collection<Hash> wanted) {
+    OwnRequest asked = ring.request;
+    boolean isOld = client.nowMs() - Hlc.physicalMs(asked.hlc()) > LATE_GRANTS_MS;
+    return isOld
+            && wanted.stream().allMatch(id -> ring.has(id) || asked.request().ids().contains(id))
+        ? asked.hlc()
+        : 0;
   }
 
   /** Takes the keys of a grant that has arrived as an event. */

@@ -18,6 +18,8 @@ import dev.parley.client.store.StoredChat;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import java.util.List;
 import java.util.function.Consumer;
@@ -149,7 +151,14 @@ final class Ingest {
     boolean hasChanged = false;
     List<StoredMessage> waiting = storage.history().needingKeys(chat.chat(self), Position.END);
     while (!waiting.isEmpty()) {
-      List<Message> records = waiting.stream().map(one -> one.read().record()).toList();
+      List<Message> records =
+          waiting.stream()
+              .map(one -> one.read().record())
+              .filter(record -> !hasExpired(record))
+              .toList();
+      if (records.isEmpty()) {
+        break;
+      }
       List<ReadMessage> opened = await(client.openAll(chat, records));
       GroupState group =
           chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
@@ -162,5 +171,11 @@ final class Ingest {
               .needingKeys(chat.chat(self), waiting.get(waiting.size() - 1).position());
     }
     return hasChanged;
+  }
+
+  /** Whether the nodes have deleted a message. For a recent one, that needs no request. */
+  private boolean hasExpired(Message record) {
+    long ageMs = client.plain().nowMs() - Hlc.physicalMs(record.hlc()) - Hlc.DAY_MS;
+    return ageMs > Limits.RETENTION.toMillis() && ageMs > await(client.retentionMs());
   }
 }

@@ -5,8 +5,8 @@ import type { Audience } from './audience';
 import type { ChatKey } from './chat-key';
 
 const MAX_AHEAD_MS = 2 * 60_000;
-const MAX_AGE_DAYS = 30;
-/** A grant expires before the last message of its key, by up to this share of the time for which nodes keep both. */
+export const MAX_AGE_DAYS = 30;
+/** At an open node, a grant expires before the last message of its key by up to this share of the retention. */
 const AGE_SHARE = 1 / 12;
 
 /** A chat key. */

@@ -1,15 +1,16 @@
 /** Takes chat keys from the grants to the user. */
-import type { ChatId } from '../../../model';
+import type { ChatId, Time } from '../../../model';
 import { Malformed, unhex } from '../../base/bytes';
 import { Cache } from '../../base/cache';
 import { tolerate } from '../../base/errors';
 import { keepValid, pacer } from '../../base/pace';
 import { GRANT } from '../../protocol/content';
+import { hlcOf, isCursor } from '../../protocol/cursors';
 import type { Audience } from '../../protocol/e2ee/audience';
 import { openGrant, parseGrant } from '../../protocol/e2ee/grant';
 import type { StoredKey } from '../../protocol/e2ee/key-rules';
 import { privateKeyOf } from '../../protocol/e2ee/keys';
-import { laterHlc, pathOf } from '../../protocol/records';
+import { laterHlc, LATEST, pathOf, timeOf } from '../../protocol/records';
 import { checkMessage, controlOf, require, type WireMessage } from '../../protocol/wire';
 import type { ChatAddress } from '../../store/documents';
 import { roundOf } from '../history-state';
@@ -62,12 +63,13 @@ export class GrantReader {
     return () => this.listeners.delete(listener);
   }
 
-  /** Reads the next page of grants, from the newest to the oldest. Returns false if none was left. */
-  async readPage(chat: ChatAddress): Promise<boolean> {
+  /** Reads the next page of grants, from the newest to the oldest. Returns false if none since that time was left. */
+  async readPage(chat: ChatAddress, since: Time = 0): Promise<boolean> {
     const validFor = `${roundOf(this.session, this.session.store.tables.chat.at(chat.id).peek() ?? {})} ${this.secret}`;
     if (this.searches.get(chat.id)?.validFor !== validFor) this.searches.set(chat.id, { validFor, next: '', pages: 0 });
     const search = this.searches.get(chat.id)!;
     if (search.next === null || !this.secret || chat.peer === this.session.self) return false;
+    if (since > (search.next ? timeOf(hlcOf(search.next)) : LATEST)) return false;
     await (search.running ??= this.fetchPage(chat, search).finally(() => (search.running = undefined)));
     return true;
   }
@@ -79,7 +81,7 @@ export class GrantReader {
     );
     require(Array.isArray(messages), 'a list of messages');
     await this.take(chat, messages.slice(0, limit));
-    search.next = next && ++search.pages < MAX_PAGES ? next : null;
+    search.next = isCursor(next) && ++search.pages < MAX_PAGES ? next : null;
   }
 
   /** Stores the keys of those messages that are grants to the user. Anybody may send one: a wrong key has another id. */

@@ -1,5 +1,7 @@
 /** Gets the keys of undecrypted messages: from the grants that the node has, and else by a key request. */
+import { blake3 } from '@noble/hashes/blake3.js';
 import type { Address, ChatId, Time } from '../../../model';
+import { hex, utf8 } from '../../base/bytes';
 import { KEY_REQUEST } from '../../protocol/content';
 import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { encodeKeyRequest, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from '../../protocol/e2ee/key-request';
@@ -8,10 +10,12 @@ import { isDeleted } from '../../store/chat-state';
 import type { Chat, KeyRequests, SentRequest } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';
 import { expiryMs } from '../../store/retention';
+import { cutoffOf, roundOf } from '../history-state';
 import type { Ingest } from '../ingest';
 import { postUnshown } from '../post';
 import { isFormerDialog, type Session } from '../session';
 import type { GrantReader } from './grant-reader';
+import { KeySearch } from './key-search';
 import { NO_REQUESTS } from './standing-requests';
 import type { Waiting } from './undecrypted';
 
@@ -47,39 +51,61 @@ export class KeyAsker {
 
   /** Does what is due in a chat. Returns after how many milliseconds more may be due. */
   async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
-    const { session, ingest, grants } = this.parts;
+    const { session, ingest, messages } = this.parts;
     const chat = session.store.tables.chat.at(id).peek()!;
     await ingest.openWaiting(id);
     if (isFormerDialog(chat, session) || !(chat.peer ? chat.peer !== session.self : chat.role)) return undefined;
-    let missing = await this.missingIn(chat);
-    while (missing.length > 0 && (await grants.readPage(chat))) {
-      await ingest.openWaiting(id);
-      missing = await this.missingIn(chat);
-    }
+    const [notFound, facts] = [await this.searchGrants(chat), await messages.loadFacts(id)];
+    const missing = idsInTurn(notFound.filter(one => !isForOthers(facts, one)));
     if (missing.length === 0) this.missingSince.delete(id);
-    if (!mayPost || !mayRespond(await this.parts.messages.loadFacts(id), session.self, NOW)) return undefined;
-    const requests = (await session.store.tables.keyRequests.read(id)) ?? NO_REQUESTS;
+    if (!mayPost || !mayRespond(facts, session.self, NOW)) return undefined;
+    const requests = await this.loadRequests(id);
     if (missing.length > 0) return this.ask(chat, missing, requests);
     if (requests.sent?.answers) await this.send(chat, { answers: 0, keyIds: [] }, requests);
     return undefined;
   }
 
-  /** The ids of the keys that the user should have and lacks. */
-  private async missingIn(chat: Chat): Promise<string[]> {
-    const { session, ingest, messages } = this.parts;
-    const waiting = await ingest.undecrypted.of(chat.id);
-    if (waiting.length === 0) return [];
-    const [facts, now] = [await messages.loadFacts(chat.id), session.env.now()];
-    const wanted = waiting
-      .filter(one => (one.until ?? Infinity) > now && !isForOthers(facts, one) && !isDeleted(chat, one))
+  /** Reads the grants that could open a waiting message. Returns the messages that still wait, the newest first. */
+  private async searchGrants(chat: Chat): Promise<Waiting[]> {
+    const { session, ingest, grants } = this.parts;
+    const { account, keyRequests } = session.store.tables;
+    const { failedSearch: previous } = (await keyRequests.read(chat.id)) ?? NO_REQUESTS;
+    const secretHash = hex(blake3(utf8(account.at('me').peek()?.secret ?? '')));
+    const search = new KeySearch(previous, secretHash, roundOf(session, chat), session.env.now());
+    let waiting = await this.waitingIn(chat);
+    while (await grants.readPage(chat, search.since(waiting))) {
+      await ingest.openWaiting(chat.id);
+      waiting = await this.waitingIn(chat);
+    }
+    const failedSearch = search.outcome(waiting);
+    if (failedSearch !== previous) await keyRequests.change(chat.id, (old = NO_REQUESTS) => ({ ...old, failedSearch }));
+    return waiting;
+  }
+
+  /** The undecrypted messages that the nodes still keep, the newest first. */
+  private async waitingIn(chat: Chat): Promise<Waiting[]> {
+    const { session, ingest } = this.parts;
+    const [now, cutoff] = [session.env.now(), cutoffOf(session)];
+    return (await ingest.undecrypted.of(chat.id))
+      .filter(one => timeOf(one.hlc) >= cutoff)
+      .filter(one => (one.until ?? Infinity) > now && !isDeleted(chat, one))
       .sort((a, b) => compareHlc(b.hlc, a.hlc));
-    return idsInTurn(wanted);
+  }
+
+  /** Stores that the device's request has an answer, since that grant is not read again after a restart. */
+  private async loadRequests(id: ChatId): Promise<KeyRequests> {
+    const { session, grants } = this.parts;
+    const { keyRequests } = session.store.tables;
+    const requests = (await keyRequests.read(id)) ?? NO_REQUESTS;
+    const { sent } = requests;
+    if (!sent || sent.isAnswered || compareHlc(grants.lastAnswer(id), sent.hlc) <= 0) return requests;
+    return (await keyRequests.change(id, (old = requests) => ({ ...old, sent: { ...sent, isAnswered: true } })))!;
   }
 
   private async ask(chat: Chat, keyIds: string[], requests: KeyRequests): Promise<number | undefined> {
     const now = this.parts.session.env.now();
     if (!this.missingSince.has(chat.id)) this.missingSince.set(chat.id, now);
-    const answers = this.answersToAskFor(chat.id, keyIds, requests);
+    const answers = this.answersToAskFor(keyIds, requests);
     if (!answers) return undefined;
     const isNewcomer = now - timeOf(chat.joined ?? '0') < NEWCOMER_MS;
     const due = Math.max(
@@ -92,11 +118,10 @@ export class KeyAsker {
   }
 
   /** The `answers` of the request that is due; 0 if the standing one will do. */
-  private answersToAskFor(id: ChatId, keyIds: readonly string[], { sent, standing }: KeyRequests): number {
-    const { session, grants } = this.parts;
+  private answersToAskFor(keyIds: readonly string[], { sent, standing }: KeyRequests): number {
+    const { session } = this.parts;
     if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session.store)) return 1;
-    const isAnswered = compareHlc(grants.lastAnswer(id), sent.hlc) > 0;
-    if (isAnswered && sent.answers < MAX_ANSWERS) return Math.min(2 * sent.answers, MAX_ANSWERS);
+    if (sent.isAnswered && sent.answers < MAX_ANSWERS) return Math.min(2 * sent.answers, MAX_ANSWERS);
     // Another device of the user may have withdrawn it. If that one asks too, its answers reach both.
     const isWithdrawn = standing.some(one => one.author === session.self && one.ts > sent.ts && one.answers === 0);
     return isWithdrawn || keyIds.some(key => !sent.keyIds.includes(key)) ? sent.answers : 0;

@@ -1,0 +1,53 @@
+/** Decides how far back a device reads its grants, so that a key that is missing for good costs no downloads. */
+import type { Time } from '../../../model';
+import { DAY } from '../../base/time';
+import { MAX_AGE_DAYS } from '../../protocol/e2ee/key-rules';
+import { timeOf } from '../../protocol/records';
+import type { FailedSearch } from '../../store/documents';
+import type { Waiting } from './undecrypted';
+
+/** For this long, a restore or the end of a partition may still bring a grant with an old timestamp. */
+const LATE_GRANTS_MS = 7 * DAY;
+const MAX_KEYS = 1_024;
+
+type Sought = Pick<Waiting, 'keyId' | 'hlc'>;
+
+export class KeySearch {
+  private readonly previous: FailedSearch | undefined;
+  private readonly failed: ReadonlySet<string>;
+
+  constructor(
+    previous: FailedSearch | undefined,
+    private readonly secretHash: string,
+    private readonly round: string,
+    private readonly now: Time,
+  ) {
+    this.previous = previous?.secretHash === secretHash && previous.last <= now ? previous : undefined;
+    this.failed = new Set(this.previous?.keyIds);
+  }
+
+  /** The time from which on an unread grant could have the key of one of these messages; infinite if none could. */
+  since(messages: readonly Sought[]): Time {
+    return messages.reduce((earliest, message) => Math.min(earliest, this.sinceFor(message)), Infinity);
+  }
+
+  private sinceFor({ keyId, hlc }: Sought): Time {
+    const { previous } = this;
+    if (previous && this.failed.has(keyId)) {
+      // Within a round, events bring every new grant.
+      if (previous.round === this.round) return Infinity;
+      if (previous.last - previous.first > LATE_GRANTS_MS) return previous.last - DAY;
+    }
+    return timeOf(hlc) - (MAX_AGE_DAYS + 1) * DAY;
+  }
+
+  /** What to store when the keys of these messages were not found. It is the previous value if nothing is new. */
+  outcome(messages: readonly Sought[]): FailedSearch | undefined {
+    const { previous, secretHash, round, now } = this;
+    const keyIds = [...new Set(messages.map(({ keyId }) => keyId))].slice(0, MAX_KEYS);
+    if (keyIds.length === 0) return undefined;
+    if (!previous || keyIds.some(id => !this.failed.has(id)))
+      return { keyIds, secretHash, round, first: now, last: now };
+    return previous.round === round ? previous : { ...previous, keyIds, round, last: now };
+  }
+}
