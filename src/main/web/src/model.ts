@@ -496,7 +496,7 @@ export interface Chat {
    * The pinned messages of a group, the newest pin first, without those that are gone or unreadable. One without an
    * author is not on this device yet: `showQuoted` fetches it.
    */
-  readonly pins: ReadonlySignal<readonly Quote[]>;
+  readonly pins: ReadonlySignal<readonly PinnedQuote[]>;
   /** The members whose new account the user, as an admin, can put in the place of the old one. */
   readonly replacements: ReadonlySignal<readonly Replacement[]>;
   /**
@@ -847,6 +847,11 @@ export interface Quote {
   readonly unavailable?: true;
   readonly text: string;
   readonly files?: readonly Attachment[];
+}
+
+export interface PinnedQuote extends Quote {
+  /** Set for an admin if the node no longer has the message, so that new devices and newcomers do not get it. */
+  readonly hasExpired?: true;
 }
 
 /**

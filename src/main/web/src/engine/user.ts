@@ -15,6 +15,7 @@ import { watchDueGroups } from './features/listed/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchHousekeeping } from './features/housekeeping/watcher';
 import { watchJoins, watchNetworkName, watchQuota } from './features/network/watchers';
+import { watchPins } from './features/pins/watcher';
 import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
@@ -273,6 +274,7 @@ export class User {
       watchPeople(session, status, people, () => [...contacts.fellows.value, ...this.waiting.value]),
       watchDueGroups(this),
       watchHousekeeping(this),
+      watchPins(this, end),
       watchNetworkName(this),
       watchJoins(this),
       watchQuota(this),

@@ -44,6 +44,8 @@ export const SHARED = 16;
 export const GRANT = 17;
 export const KEY_REQUEST = 18;
 export const VOTE = 19;
+/** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
+export const RENEWAL = 20;
 
 /** What the id of a message derives from, beside its author. */
 export interface Attempt {
@@ -105,7 +107,13 @@ export type Content = Text | Reaction | Vote | Edit | Delete | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
 type RawType =
-  typeof NOT_FOR_READING | typeof LINKING | typeof MOVED | typeof SHARED | typeof GRANT | typeof KEY_REQUEST;
+  | typeof NOT_FOR_READING
+  | typeof LINKING
+  | typeof MOVED
+  | typeof SHARED
+  | typeof GRANT
+  | typeof KEY_REQUEST
+  | typeof RENEWAL;
 
 /** The fields of a message that hold its content. */
 export interface Fields {
@@ -257,6 +265,7 @@ const KINDS = {
   [SHARED]: { stored: 'none', shown: 'no' },
   [GRANT]: { stored: 'none', shown: 'no' },
   [KEY_REQUEST]: { stored: 'none', shown: 'no' },
+  [RENEWAL]: { stored: 'none', shown: 'no' },
 } as const satisfies { [C in Content as C['type']]: KindFor<C> } & Record<RawType, MessageKind>;
 
 type Kinds = typeof KINDS;

@@ -226,6 +226,7 @@ export interface Chat {
   readonly isHousekeepingOverdue?: boolean | undefined;
   /** A former admin whose power no present admin can end. */
   readonly departedSenior?: Address | undefined;
+  readonly pinCheck?: PinCheck | undefined;
   /** Whether the user has chosen to keep the group in spite of {@link departedSenior}. */
   readonly isSeniorTrusted?: boolean | undefined;
   /** The hlc at which the user last joined a group. */
@@ -328,6 +329,17 @@ export interface KeyRequests {
   /** The last one of this device. */
   readonly sent?: SentRequest | undefined;
   readonly failedSearch?: FailedSearch | undefined;
+}
+
+/** The last time that this device has compared a group's old pins with the node. */
+export interface PinCheck {
+  readonly time: Time;
+  /** Describes the pins and what the device had of them. A change makes the next check due. */
+  readonly state: string;
+  /** The records that the node has in renewals. Their keys are still worth asking for. */
+  readonly renewed: readonly MessageId[];
+  /** The pins whose text or last edit only devices have. */
+  readonly expired: readonly MessageId[];
 }
 
 export interface OpCounts {

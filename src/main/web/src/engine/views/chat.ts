@@ -11,6 +11,7 @@ import type {
   Member,
   Message,
   MessageId,
+  PinnedQuote,
   Quote,
   QuoteOutcome,
   SearchFilter,
@@ -182,9 +183,11 @@ export class ChatView implements Chat {
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
 
-  readonly pins = computed<readonly Quote[]>(() =>
+  readonly pins = computed<readonly PinnedQuote[]>(() =>
     (this.parts.group?.pins.value ?? []).flatMap(pin => {
       const quote = this.quote(pin.id);
+      const { role, pinCheck } = this.chats.get(this.id)!;
+      if (quote.author && role === 'admin' && pinCheck?.expired.includes(pin.id)) return { ...quote, hasExpired: true };
       return quote.author || (!quote.unavailable && this.mayStillCome(pin)) ? quote : [];
     }),
   );

@@ -17,7 +17,7 @@ export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {
     pins.findIndex(({ id }) => id === next),
   );
   if (!pins[index]) return null;
-  const { id, author, text, files } = pins[index];
+  const { id, author, text, files, hasExpired } = pins[index];
   const jump = async (): Promise<void> => {
     if (await jumpToQuoted(chat, undefined, id)) setNext(pins[index + 1]?.id);
   };
@@ -42,6 +42,7 @@ export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {
         files={files}
         onClick={() => void jump()}
       />
+      {hasExpired && <p>{t('pin.expired')}</p>}
     </div>
   );
 }

@@ -16,6 +16,7 @@ import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.Position;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,13 @@ record Pins(ChatReader reader, Hash group) {
   List<ChatMessage> messages() {
     Recipient chat = new Recipient.Group(group);
     RuntimeException failure =
-        ChatReader.tryToFetch(() -> reader.catchUp(chat, false, 25, this::oldest));
+        ChatReader.tryToFetch(
+            () -> {
+              reader.catchUp(chat, false, 25, this::oldest);
+              known().stream()
+                  .filter(pin -> pin.ts() < reader.nowMs() - Hlc.DAY_MS)
+                  .forEach(pin -> reader.sync.fetchRenewals(group, pin.id()));
+            });
     if (failure != null && reader.client.knownGroupState(group) == null) {
       throw failure;
     }

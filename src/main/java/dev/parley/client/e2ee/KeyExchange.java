@@ -59,7 +59,7 @@ final class KeyExchange {
     this.grants = new GrantReader(client, device, keyrings);
     this.requester =
         new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
-    this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, retention, isAccepted);
+    this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, isAccepted);
   }
 
   /** See {@link EncryptedClient#connection}. */

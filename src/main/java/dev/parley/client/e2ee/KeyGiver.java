@@ -14,7 +14,6 @@ import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,6 @@ final class KeyGiver {
   private final Contacts contacts;
   private final Audiences audiences;
   private final Keyrings keyrings;
-  private final NodeRetention retention;
   private final Predicate<Recipient> isAccepted;
   private final Turns turns;
 
@@ -51,14 +49,12 @@ final class KeyGiver {
       Contacts contacts,
       Audiences audiences,
       Keyrings keyrings,
-      NodeRetention retention,
       Predicate<Recipient> isAccepted) {
     this.client = client;
     this.device = device;
     this.contacts = contacts;
     this.audiences = audiences;
     this.keyrings = keyrings;
-    this.retention = retention;
     this.isAccepted = isAccepted;
     this.turns = new Turns(client.procedures());
   }
@@ -170,16 +166,7 @@ final class KeyGiver {
   }
 
   private Map<Hash, ChatKey> toGive(Keyring ring, Address user, Audience audience) {
-    long nowMs = client.nowMs();
-    Map<Hash, ChatKey> keys =
-        ring.toGive(user, device.state().contact(user).newSecretMs(), audience, nowMs);
-    // The first test saves the request to the node.
-    keys.keySet()
-        .removeIf(
-            id ->
-                ring.isUnusedFor(id, Limits.RETENTION.toMillis(), nowMs)
-                    && ring.isUnusedFor(id, retention.find(), nowMs));
-    return keys;
+    return ring.toGive(user, device.state().contact(user).newSecretMs(), audience, client.nowMs());
   }
 
   private void answerOne(Recipient chat, Standing one) {

@@ -211,14 +211,6 @@ final class Keyring {
     ids.stream().filter(this::has).forEach(id -> keys.get(id).given.set(number));
   }
 
-  /**
-   * Whether a key's messages are all older than this. A day's margin each is for the node and for
-   * {@link StoredKey#usedMs}.
-   */
-  boolean isUnusedFor(Hash id, long ageMs, long nowMs) {
-    return nowMs - keys.get(id).usedMs - 2 * Hlc.DAY_MS > ageMs;
-  }
-
   /** Above the limit, the source of the most keys loses some: first those that opened nothing. */
   void limit() {
     if (keys.size() <= MAX_KEYS) {

@@ -121,10 +121,7 @@ public final class DeviceSync {
    * by a wrong clock.
    */
   Position floorOf(Recipient chat) {
-    long keptDays = await(client.retentionMs()) / Hlc.DAY_MS;
-    // Nodes delete by whole days.
-    Position cutoff =
-        Position.atTime(Math.max(0, plain.nowMs() / Hlc.DAY_MS - keptDays) * Hlc.DAY_MS);
+    Position cutoff = Position.atTime(cutoffMs());
     storage.inventory().removeBefore(chat.chat(self), cutoff);
     if (!(chat instanceof Recipient.Group group)) {
       return cutoff;
@@ -138,6 +135,18 @@ public final class DeviceSync {
     return isInFuture || state.hasHistory(client.knownGroupOps(group.chat()))
         ? cutoff
         : cutoff.orLater(Position.atTime(Math.max(0, Hlc.physicalMs(joined) - Hlc.DAY_MS)));
+  }
+
+  /** The time before which the node has deleted all messages. Nodes delete by whole days. */
+  private long cutoffMs() {
+    long keptDays = await(client.retentionMs()) / Hlc.DAY_MS;
+    return Math.max(0, plain.nowMs() / Hlc.DAY_MS - keptDays) * Hlc.DAY_MS;
+  }
+
+  /** Stores the renewals of a pinned text. Sync the group first: a later message may delete it. */
+  public void fetchRenewals(Hash group, Hash pin) {
+    ingest.take(
+        new Recipient.Group(group), Renewals.fetch(plain, group, pin, cutoffMs()), stored -> {});
   }
 
   GroupState readGroup(Recipient group) {

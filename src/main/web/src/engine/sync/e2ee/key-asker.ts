@@ -87,7 +87,7 @@ export class KeyAsker {
     const { session, ingest } = this.parts;
     const [now, cutoff] = [session.env.now(), cutoffOf(session)];
     return (await ingest.undecrypted.of(chat.id))
-      .filter(one => timeOf(one.hlc) >= cutoff)
+      .filter(one => timeOf(one.hlc) >= cutoff || chat.pinCheck?.renewed.includes(one.id))
       .filter(one => (one.until ?? Infinity) > now && !isDeleted(chat, one))
       .sort((a, b) => compareHlc(b.hlc, a.hlc));
   }

@@ -31,6 +31,7 @@ export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Prom
   const mayPost = (id: ChatId): boolean => secret.value !== undefined && isAccepted(id);
   const isWriting = computedFor(id => outgoing.ids.value.some(one => outgoing.get(one)!.chat === id));
   const membership = computedFor(id => `${chat.get(id)!.joined} ${chat.get(id)!.role} ${chat.get(id)!.history}`);
+  const renewed = computedFor(id => chat.get(id)!.pinCheck?.renewed.join());
   const opCount = computedFor(id => group.get(id)?.ops.length);
 
   const asker = new KeyAsker(parts);
@@ -50,7 +51,7 @@ export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Prom
     );
     stops.push(
       effect(() => {
-        void [state.value, keyRequests.get(id), keys.get(id), opCount(id).value];
+        void [state.value, keyRequests.get(id), keys.get(id), opCount(id).value, renewed(id).value];
         asking.run(id);
         answering.run(id);
       }),

@@ -3,7 +3,7 @@ import type { Address, ChatId, Time } from '../../../model';
 import { Cache } from '../../base/cache';
 import { tolerate } from '../../base/errors';
 import { chunks } from '../../base/lists';
-import { DAY, HOUR } from '../../base/time';
+import { HOUR } from '../../base/time';
 import { GRANT } from '../../protocol/content';
 import { MAX_GRANTED_KEYS } from '../../protocol/e2ee/grant';
 import { MAX_ANSWERS } from '../../protocol/e2ee/key-request';
@@ -11,7 +11,7 @@ import { type HeldKey, mayGive } from '../../protocol/e2ee/key-rules';
 import { compareHlc, pathOf, timeOf } from '../../protocol/records';
 import { isHlc, type WireMessage } from '../../protocol/wire';
 import type { ChatAddress, StandingRequest } from '../../store/documents';
-import { expiryMs, keptDays } from '../../store/retention';
+import { expiryMs } from '../../store/retention';
 import type { People } from '../people';
 import type { Session } from '../session';
 import { type Audiences, isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
@@ -90,11 +90,8 @@ export class KeyGiver {
   }
 
   private async allowed(chat: ChatId, keys: readonly HeldKey[], to: Address, audience: Snapshot): Promise<HeldKey[]> {
-    const { chatKeys, session } = this.parts;
-    const { message_days: days } = await session.api.node();
-    // `used` is up to a day behind, and nodes delete by whole days.
-    const oldest = session.env.now() - (Math.max(keptDays(session.store), days || Infinity) + 2) * DAY;
-    const used = keys.filter(key => key.writers && key.used >= oldest);
+    const { chatKeys } = this.parts;
+    const used = keys.filter(({ writers }) => writers);
     await chatKeys.noteReaders(chat, used, audience);
     const allowed: HeldKey[] = [];
     for (const key of used) if (mayGive(key, await chatKeys.notedReaders(chat, key), to, audience)) allowed.push(key);

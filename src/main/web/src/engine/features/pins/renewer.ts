@@ -1,0 +1,132 @@
+/**
+ * Keeps the pinned texts of one group readable beyond the retention. Only records that the node still has are renewed:
+ * the node then also has every later edit and delete, and this device has fetched those.
+ */
+import type { MessageId, Time } from '../../../model';
+import { EDIT, TEXT } from '../../protocol/content';
+import { mayRespond, NOW } from '../../protocol/conversation/chat-facts';
+import { isSealed, parse } from '../../protocol/e2ee/sealed';
+import { encodePins, type Pin } from '../../protocol/group-info';
+import { writeTerms } from '../../protocol/terms';
+import { controlOf, type WireMessage } from '../../protocol/wire';
+import type { Chat, Message } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
+import { viewOf } from '../../store/messages/stored';
+import type { Audiences } from '../../sync/e2ee/audiences';
+import type { GrantWriter } from '../../sync/e2ee/grant-writer';
+import type { KeyStore } from '../../sync/e2ee/key-store';
+import { announcedSecret } from '../../sync/e2ee/own-key';
+import { GroupWriter } from '../../sync/group-writer';
+import type { Groups } from '../../sync/groups';
+import type { Ingest } from '../../sync/ingest';
+import type { Session } from '../../sync/session';
+import { type Copy, Renewals } from './renewals';
+
+export interface RenewerParts {
+  readonly session: Session;
+  readonly groups: Groups;
+  readonly messages: Messages;
+  readonly ingest: Ingest;
+  readonly audiences: Audiences;
+  readonly chatKeys: KeyStore;
+  readonly grantWriter: GrantWriter;
+}
+
+export class PinRenewer {
+  private readonly renewals: Renewals;
+
+  /** @param dueBefore copies and checks from before this time are repeated */
+  constructor(
+    private readonly parts: RenewerParts,
+    private readonly chat: Chat,
+    private readonly dueBefore: Time,
+  ) {
+    this.renewals = new Renewals(parts.session, chat);
+  }
+
+  /** Sends no request unless a check is due. Each step is idempotent. */
+  async run(pins: readonly Pin[]): Promise<void> {
+    const { session, ingest } = this.parts;
+    const { id, pinCheck: last } = this.chat;
+    const time = session.env.now();
+    if (last && last.time >= this.dueBefore && last.time <= time && last.state === (await this.stateOf(pins))) return;
+    await session.api.node(true);
+    if (session.api.isClockWrong) return;
+
+    const copies = new Map<Pin, Copy[]>();
+    for (const pin of pins) copies.set(pin, await this.renewals.of(pin.id, (await this.stored(pin))?.author));
+    const records = [...copies.values()].flat().map(({ record }) => record);
+    await ingest.take(id, records);
+    const state = await this.stateOf(pins);
+
+    const [current, expired]: [WireMessage[], MessageId[]] = [[], []];
+    for (const pin of pins) {
+      for (const wanted of await this.recordsToKeep(pin)) {
+        const record = await this.renew(pin, wanted, copies.get(pin)!);
+        if (record) current.push(record);
+        else expired.push(pin.id);
+      }
+    }
+    await this.grantToSelf(current);
+    await this.unpinErased(pins);
+    const pinCheck = { time, state, renewed: records.map(({ msg_id }) => msg_id), expired };
+    await session.store.tables.chat.change(id, old => old && { ...old, pinCheck });
+  }
+
+  private stored({ id }: Pin): Promise<Message | undefined> {
+    const { db, tables } = this.parts.session.store;
+    return db.message(tables.chat.numberOf(this.chat.id)!, id);
+  }
+
+  private async stateOf(pins: readonly Pin[]): Promise<string> {
+    const states = pins.map(async pin => [pin.id, (await this.stored(pin))?.erased, await this.recordsToKeep(pin)]);
+    return JSON.stringify(await Promise.all(states));
+  }
+
+  /** The text and its last edit; nothing if the text is unreadable, deleted, or has a timer. */
+  private async recordsToKeep(pin: Pin): Promise<Pin[]> {
+    const { session, messages } = this.parts;
+    const message = await this.stored(pin);
+    if (!message) return [];
+    const view = viewOf(message, await messages.loadFacts(this.chat.id), session.env.now());
+    if (view.content?.type !== TEXT || view.disappearsAt !== undefined) return [];
+    const edits = (message.changes ?? []).filter(
+      ({ type, author, ts }) => type === EDIT && author === message.author && ts === view.editedAt,
+    );
+    return [pin, ...edits].map(({ id, ts }) => ({ id, ts }));
+  }
+
+  /** Posts a new copy of a record if the newest is old. Returns the record, unless the node no longer has it. */
+  private async renew(pin: Pin, wanted: Pin, copies: readonly Copy[]): Promise<WireMessage | undefined> {
+    const copy = copies.find(({ record }) => record.msg_id === wanted.id) ?? (await this.renewals.original(wanted));
+    if (copy && copy.posted < this.dueBefore && this.mayPost) await this.renewals.post(pin.id, copy.record);
+    return copy?.record;
+  }
+
+  private get mayPost(): boolean {
+    const { session, messages } = this.parts;
+    return mayRespond(messages.facts(this.chat.id), session.self, NOW);
+  }
+
+  /** Grants expire too. With a recent one, the user's next device needs no other member to be online. */
+  private async grantToSelf(records: readonly WireMessage[]): Promise<void> {
+    const { session, chatKeys, audiences, grantWriter } = this.parts;
+    const held = await chatKeys.of(this.chat.id);
+    const ids = records.filter(one => isSealed(one.text, controlOf(one))).map(one => parse(controlOf(one)).keyId);
+    const keys = [...new Set(ids)].flatMap(id => held.get(id) ?? []);
+    if (keys.length > 0 && this.mayPost && announcedSecret(session))
+      await grantWriter.grant(this.chat, keys, [session.self], await audiences.of(this.chat), () => true);
+  }
+
+  /** A delete expires too. While the pin stays, a hostile member could then renew the deleted text. */
+  private async unpinErased(pins: readonly Pin[]): Promise<void> {
+    const { session, groups } = this.parts;
+    const erased = new Set<MessageId>();
+    for (const pin of pins) if ((await this.stored(pin))?.erased) erased.add(pin.id);
+    if (erased.size === 0 || this.chat.role !== 'admin') return;
+    await new GroupWriter(session, groups).change(this.chat.id, state => {
+      const terms = writeTerms({ pins: encodePins(state.pins.filter(({ id }) => !erased.has(id))) });
+      return [{ op: 'configure', target: session.self, role: 'member', kind: state.create.kind, terms }];
+    });
+  }
+}

@@ -1,0 +1,57 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { ChatId } from '../../../model';
+import { computedList } from '../../base/signals';
+import { DAY, HOUR } from '../../base/time';
+import type { Status } from '../../store/status';
+import { ChatJobs } from '../../sync/chat-jobs';
+import { isComplete } from '../../sync/history-state';
+import type { RenewerParts } from './renewer';
+
+/** How often pins are checked, and from which age on they are renewed, as a share of the retention. */
+const RENEWAL_SHARE = 1 / 4;
+/** The retention is assumed to be no longer, since it may have been shorter when a pinned text expired. */
+const MAX_DAYS = 365;
+
+interface WatcherParts extends RenewerParts {
+  readonly status: ReadonlySignal<Status>;
+  readonly isAccepted: (chat: ChatId) => boolean;
+}
+
+/** Fetches and renews the old pinned texts of each group that is in sync with the node. Returns how to stop. */
+export function watchPins(parts: WatcherParts, end: AbortSignal): () => void {
+  const { session, status, groups, isAccepted } = parts;
+  const { store, env } = session;
+  const { chat: chats, network } = store.tables;
+  const isInSync = (id: ChatId): boolean => {
+    const chat = chats.get(id)!;
+    return (
+      status.value.state === 'live' &&
+      !status.value.catchingUp &&
+      !!chat.role &&
+      isAccepted(id) &&
+      isComplete(session, chat)
+    );
+  };
+
+  const jobs = new ChatJobs(session, end, async id => {
+    if (!isInSync(id)) return undefined;
+    // A shorter retention comes into force a week after it was set.
+    const days = [store.messageDays.peek(), network.at('current').peek()?.roster?.settings.messageDays];
+    const dueBefore = env.now() - Math.min(MAX_DAYS, ...days.map(one => one || Infinity)) * DAY * RENEWAL_SHARE;
+    const { pins = [] } = (await groups.state(id)) ?? {};
+    const old = pins.filter(({ ts }) => ts < dueBefore);
+    if (old.length > 0)
+      await new (await import('./renewer')).PinRenewer(parts, chats.at(id).peek()!, dueBefore).run(old);
+    return pins.length > 0 ? HOUR : undefined;
+  });
+
+  // A new op may have changed the pins.
+  const versions = computedList(() =>
+    chats.ids.value.filter(isInSync).map(id => `${id} ${chats.get(id)!.derivedFrom?.all}`),
+  );
+  let known = new Set<string>();
+  return versions.subscribe(all => {
+    for (const version of all) if (!known.has(version)) jobs.run(version.split(' ')[0]!);
+    known = new Set(all);
+  });
+}
