@@ -1,6 +1,7 @@
 /** The cast of the stories about chat keys, at a private node. */
 import type { TestContext } from 'node:test';
 import { Malformed } from 'engine/base/bytes';
+import { DAY } from 'engine/base/time';
 import { entropyOf, secretOf } from 'engine/features/keys/words';
 import { KEY_REQUEST } from 'engine/protocol/content';
 import type { ChatKey } from 'engine/protocol/e2ee/chat-key';
@@ -176,4 +177,24 @@ export function intercept(context: TestContext, user: Address, handle: Handler):
   handlers.set(user, handle);
   context.after(stop);
   return stop;
+}
+
+/** Lets days pass, and has the node delete what has expired. */
+export async function expireAfter(days: number): Promise<void> {
+  await pass(days * DAY);
+  await server.ask('confirm');
+  await server.ask('expire');
+}
+
+/** Lets days pass while the admin is offline. Then she syncs. */
+export async function passDays(days: number): Promise<void> {
+  await withoutAdmin(() => expireAfter(days));
+  await synced(admin);
+}
+
+/** Resolves when a browser has fetched all messages, and has done the work that follows. */
+export async function synced(one: Parley): Promise<Parley> {
+  await connected(one);
+  await idle(one);
+  return one;
 }

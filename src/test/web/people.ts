@@ -103,9 +103,15 @@ export function arrivalsAt(one: Parley): ReadonlySignal<readonly Arrival[]> {
 /** Another device of the same user. */
 export async function restored(user: Parley, node = localNode): Promise<Parley> {
   const words = await user.account.words();
-  const device = await browser(node);
-  await device.account.startWithWords(words.first!);
+  const device = await loggedIn(words.first!, node);
   if (words.second) await device.account.useWords(words.second);
+  return device;
+}
+
+/** A new device of a user whose other devices may be closed. */
+export async function loggedIn(words: string, node: string): Promise<Parley> {
+  const device = await browser(node);
+  await device.account.startWithWords(words);
   return device;
 }
 

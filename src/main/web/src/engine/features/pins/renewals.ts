@@ -16,8 +16,6 @@ const PAGE = 50;
 /** Any member can post junk renewals, and a hostile node could send pages for ever. */
 const MAX_PAGES = 200;
 const MAX_BYTES = 16_000_000;
-/** Edits are encrypted, so a device cannot tell them from their author's other changes before it has stored them. */
-const MAX_CHANGES = 64;
 
 /** A signed record that the node has, and when the node got its newest copy. */
 export interface Copy {
@@ -35,7 +33,7 @@ export class Renewals {
   ) {}
 
   /**
-   * Returns the renewed text of a pin, and the newest renewed changes by its author.
+   * Returns the renewed text of a pin, and the renewed changes by its author. Which of those are edits is encrypted.
    * @param author if the device has the text
    */
   async of(pin: MessageId, author: Address | undefined): Promise<Copy[]> {
@@ -52,9 +50,8 @@ export class Renewals {
     const text = copies.get(pin);
     const changes = [...copies.values()]
       .filter(({ record }) => record.author === (text?.record.author ?? author))
-      .filter(({ record }) => record.msg_type === NOT_FOR_READING || record.msg_type === EDIT)
-      .sort((a, b) => b.record.ts - a.record.ts);
-    return [...(text ? [text] : []), ...changes.slice(0, MAX_CHANGES)];
+      .filter(({ record }) => record.msg_type === NOT_FOR_READING || record.msg_type === EDIT);
+    return text ? [text, ...changes] : changes;
   }
 
   /** Fetches a record from its own place in the chat, since devices store no signatures of others. */

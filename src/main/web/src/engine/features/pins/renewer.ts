@@ -22,6 +22,9 @@ import type { Ingest } from '../../sync/ingest';
 import type { Session } from '../../sync/session';
 import { type Copy, Renewals } from './renewals';
 
+/** Five pins need ten. Only junk renewals reach this limit. */
+const MAX_RENEWED_IDS = 256;
+
 export interface RenewerParts {
   readonly session: Session;
   readonly groups: Groups;
@@ -69,7 +72,7 @@ export class PinRenewer {
     }
     await this.grantToSelf(current);
     await this.unpinErased(pins);
-    const pinCheck = { time, state, renewed: records.map(({ msg_id }) => msg_id), expired };
+    const pinCheck = { time, state, renewed: records.slice(0, MAX_RENEWED_IDS).map(({ msg_id }) => msg_id), expired };
     await session.store.tables.chat.change(id, old => old && { ...old, pinCheck });
   }
 

@@ -10,6 +10,7 @@ import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
@@ -52,7 +53,33 @@ class MessageDaysTest {
   void a_new_network_keeps_messages_for_a_year_whatever_the_options_say() {
     found();
     assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(365);
-    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isEqualTo(NOW - 365 * DAY_MS);
+    assertThat(store.replica(message(365)).status()).isEqualTo(Status.STORED);
+    assertThat(store.replica(message(366)).status()).isEqualTo(Status.REFUSED);
+  }
+
+  @Test
+  void grants_are_kept_and_synced_31_days_longer_than_the_messages_between_them()
+      throws RocksDBException {
+    found();
+    // Enough deletions for some range tombstones.
+    for (int i = 0; i < 3_000; i++) {
+      pass(1);
+      store.replica(i % 100 == 0 ? grant(0) : message(0));
+    }
+
+    pass(396 * DAY_MS);
+    assertThat(store.writes.expire(1_000)).isEqualTo(1_000);
+    restart();
+    assertThat(store.writes.expire(9_000)).isEqualTo(1_970);
+    pass(1);
+    assertThat(store.replica(grant(396)).status()).isEqualTo(Status.STORED);
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isEqualTo(NOW);
+    assertThat(store.verify()).isEmpty();
+
+    pass(DAY_MS);
+    assertThat(store.writes.expire(9_000)).isEqualTo(31);
+    assertThat(store.replica(grant(397)).status()).isEqualTo(Status.REFUSED);
+    assertThat(store.verify()).isEmpty();
   }
 
   @Test
@@ -199,6 +226,10 @@ class MessageDaysTest {
   private Message message(int daysOld) {
     long ts = store.nowMs - daysOld * DAY_MS;
     return Records.dialog(root, user(2), "old", ts).stamped(Hlc.of(ts, 0));
+  }
+
+  private Message grant(int daysOld) {
+    return Records.with(message(daysOld), Directive.to(List.of(user(2))));
   }
 
   private void pass(long millis) {

@@ -1,0 +1,159 @@
+/** What outlives the retention of a private node, and what must not. */
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { RENEWAL } from 'engine/protocol/content';
+import { newKey } from 'engine/protocol/e2ee/chat-key';
+import type { ChatId, MessageId, Parley } from 'model';
+import { postRecord, postSealed } from './dialogs';
+import { env, random } from './environment';
+import {
+  admin,
+  allRecords,
+  colleague,
+  expireAfter,
+  goOffline,
+  groupAt,
+  intercept,
+  node,
+  passDays,
+  reopened,
+  rogue,
+  sees,
+  synced,
+  withoutAdmin,
+} from './key-stories';
+import { addressOf, closeAll, closeTabs, loggedIn, openGroup, say } from './people';
+import { eventually, until } from './wait.mjs';
+
+after(closeAll);
+
+/** Lets the admin pin a new text. Returns the id of its record. */
+async function pinned(group: ChatId, text: string, author = admin): Promise<MessageId> {
+  await say(await openGroup(author, group), text);
+  const [record] = await allRecords(group);
+  await (await openGroup(admin, group)).pin(await idOf(admin, group, text), true);
+  return record!.msg_id;
+}
+
+async function idOf(one: Parley, group: ChatId, text: string): Promise<MessageId> {
+  const chat = await openGroup(one, group);
+  const find = () => chat.messages.value.find(({ content }) => content.type === 'text' && content.text === text);
+  await until(find, text);
+  return find()!.id;
+}
+
+async function seesPins(one: Parley, group: ChatId, ...expected: string[]): Promise<void> {
+  const chat = await openGroup(await synced(one), group);
+  const shown = () =>
+    chat.pins.value.map(({ author, text, hasExpired }) => `${author?.name}: ${text}${hasExpired ? ' (expired)' : ''}`);
+  await eventually(() => assert.deepEqual(shown(), expected));
+}
+
+const addressOfPin = (pin: MessageId) => `0x${pin.slice(0, 40)}`;
+
+async function addNewcomer(group: ChatId): Promise<Parley> {
+  const mara = await colleague('Mara');
+  await admin.groups.add(group, [addressOf(mara)]);
+  await say(await openGroup(mara, group), 'hello');
+  return mara;
+}
+
+test('a pin outlives its records as last edited, whatever forgeries a member renews', async () => {
+  const [ben, eve] = [await colleague('Ben'), await rogue('Eve')];
+  const group = await admin.groups.create('group', 'Club', [addressOf(ben), eve.address], true);
+  const pin = await pinned(group, 'door 1111', ben);
+  await ben.opened.value!.edit(await idOf(ben, group, 'door 1111'), { text: 'door 2222' });
+  await seesPins(admin, group, 'Ben: door 2222');
+  const [edit, text] = await allRecords(group);
+  await admin.groups.remove(group, addressOf(ben));
+  await closeTabs(ben);
+
+  for (const days of [200, 200]) await passDays(days);
+  assert.deepEqual(await allRecords(group), []);
+  for (const junk of ['{', 'null', '{}', JSON.stringify({ ...text, control: edit!.control })])
+    await postRecord(eve.api, groupAt(group), {
+      msg_type: RENEWAL,
+      text: junk,
+      control: new Uint8Array(),
+      to: [addressOfPin(pin)],
+    });
+
+  const mara = await addNewcomer(group);
+  await seesPins(mara, group, 'Ben: door 2222');
+
+  await closeTabs(mara);
+});
+
+test('without history, an old pin opens on a new device while nobody is online, and not for a newcomer', async () => {
+  const group = await admin.groups.create('group', 'Board', []);
+  await pinned(group, 'safe 3333');
+  for (const days of [200, 200]) await passDays(days);
+
+  const mara = await addNewcomer(group);
+  await seesPins(mara, group);
+  await closeTabs(mara);
+  const { first: words } = await admin.account.words();
+  await withoutAdmin(async () => {
+    const phone = await loggedIn(words!, node);
+    await seesPins(phone, group, 'Admin: safe 3333');
+    await closeTabs(phone);
+  });
+});
+
+test('a device that has missed a delete brings no pinned text back, and a text with a timer is not renewed', async () => {
+  const cem = await colleague('Cem');
+  const group = await admin.groups.create('group', 'Club', [addressOf(cem)], true);
+  await say(await openGroup(cem, group), 'hello');
+  const deleted = await pinned(group, 'by mistake');
+  await admin.opened.value!.setTimer(300 * 86_400);
+  const timed = await pinned(group, 'for a season');
+  await seesPins(cem, group, 'Admin: for a season', 'Admin: by mistake');
+  await goOffline(cem);
+  const renewals = async (pin: MessageId) => (await allRecords(group, addressOfPin(pin))).length;
+  await passDays(100);
+  assert.deepEqual([await renewals(deleted), await renewals(timed)], [1, 0]);
+
+  await (await openGroup(admin, group)).delete([await idOf(admin, group, 'by mistake')]);
+  await until(async () => (await allRecords(group)).some(({ erases }) => erases), 'the delete');
+  await withoutAdmin(async () => {
+    await expireAfter(370);
+    await goOffline(await synced(await reopened(cem)));
+  });
+
+  assert.equal(await renewals(deleted), 1);
+  const mara = await addNewcomer(group);
+  await sees(await synced(mara), group, 'hello');
+  await closeTabs(mara);
+});
+
+test('an admin is told of a pin that no device has renewed in time', async () => {
+  const group = await admin.groups.create('group', 'Dormant', [], true);
+  await pinned(group, 'forgotten');
+
+  await passDays(400);
+
+  await seesPins(admin, group, 'Admin: forgotten (expired)');
+});
+
+test('a key that is missing for good is sought once, and not asked for after its text has expired', async context => {
+  const eve = await rogue('Eve');
+  const group = await admin.groups.create('group', 'Club', [eve.address]);
+  await say(await openGroup(admin, group), 'hello');
+  await postSealed(eve, groupAt(group), newKey('0'.repeat(64), env.now(), false, random(32)), 'for nobody');
+  await until(async () => (await allRecords(group)).length === 3, 'the key request');
+  const requests: string[] = [];
+  intercept(context, addressOf(admin), ({ path }, send) => {
+    if (path.includes(`${group}/messages?to=`)) requests.push(path);
+    return send();
+  });
+
+  await passDays(0);
+  await passDays(370);
+
+  assert.deepEqual(requests, []);
+  assert.deepEqual(
+    (await allRecords(group)).map(({ control }) => control),
+    ['AA=='],
+    'only the withdrawal',
+  );
+});
