@@ -24,6 +24,10 @@ function direction(bytesPerMs) {
   };
 }
 
+const withoutDelay = () => (_, deliver) => deliver();
+
+const bytesOf = chunks => chunks.reduce((sum, { bytes }) => sum + bytes, 0);
+
 function selfSigned() {
   const args = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout -';
   const pem = execFileSync('openssl', args.split(' '), { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -32,7 +36,7 @@ function selfSigned() {
 
 export class MobileLink {
   url = '';
-  /** Each has `line`, `began`, `ended` (for a stream: its headers) and `chunks` with a `time` and `bytes`. */
+  /** Each has `line`, `began`, `ended` (for a stream: its headers) and `chunks` with `time`, `bytes` and `isUp`. */
   #requests = [];
   #server = createSecureServer(selfSigned(), (incoming, answer) => this.#take(incoming, answer));
   #up = direction(UP_BYTES_PER_MS);
@@ -47,7 +51,7 @@ export class MobileLink {
     const link = new MobileLink();
     link.#node = node;
     link.countsTrips = countsTrips;
-    if (countsTrips) link.#up = link.#down = (_, deliver) => deliver();
+    if (countsTrips) [link.#up, link.#down] = [withoutDelay(), withoutDelay()];
     await once(link.#server.listen(0, '127.0.0.1').unref(), 'listening');
     link.url = `https://localhost:${link.#server.address().port}/`;
     return link;
@@ -75,8 +79,9 @@ export class MobileLink {
     return {
       trips: tripsUntil(to),
       requests: requests.length,
-      bytes: chunks.reduce((sum, { bytes }) => sum + bytes, 0),
-      log: requests.map(({ line, began }) => `${tripsUntil(began)}: ${line}`),
+      bytes: bytesOf(chunks.filter(({ isUp }) => !isUp)),
+      bytesUp: bytesOf(chunks.filter(({ isUp }) => isUp)),
+      log: requests.map(one => `${tripsUntil(one.began)}: ${one.line} (${bytesOf(one.chunks)} bytes)`),
     };
   }
 
@@ -93,7 +98,7 @@ export class MobileLink {
     const end = () => (entry.ended ??= Date.now());
     const send = (way, bytes, deliver) =>
       way(bytes, () => {
-        entry.chunks.push({ time: Date.now(), bytes });
+        entry.chunks.push({ time: Date.now(), bytes, isUp: way === this.#up });
         if (!answer.stream.destroyed) deliver();
       });
     let outgoing;

@@ -7,10 +7,14 @@ import { MobileLink } from './mobile-link.mjs';
 
 /** A page is at rest if it has made no request, and has hardly computed, for this long. */
 const REST_MS = 1_500;
-const REST_CPU_S = 0.03;
+const REST_CPU_S = 0.05;
+/** The unit of CPU times in /proc. */
+const TICK_S = 0.01;
 /** A page waits for the network if no thread of its browser wants to run at so many looks in a row. */
 const [LOOKS, LOOK_MS] = [15, 10];
 const TIMEOUT_MS = 180_000;
+/** Marks the processes that run the page and its workers. */
+const RENDERER = '--type=renderer';
 
 /** Runs in the page before its own script. Playwright's waits would poll, which is late and costs the page CPU time. */
 function watchPage() {
@@ -47,6 +51,12 @@ function about(path) {
 const isWorking = pids =>
   pids.some(pid => [...about(`${pid}/task`)].some(thread => /\) [RD] /.test(about(`${pid}/task/${thread}/stat`))));
 
+/** The CPU seconds of all threads of these processes, including threads that have ended. */
+const cpuOfAll = pids =>
+  pids
+    .flatMap(pid => about(`${pid}/stat`).split(') ').at(-1).split(' ').slice(11, 13))
+    .reduce((sum, ticks) => sum + ticks * TICK_S, 0);
+
 export class Phone {
   page;
   #devTools;
@@ -60,8 +70,9 @@ export class Phone {
     return new Phone(profile, await MobileLink.to(node, countsTrips));
   }
 
-  /** Starts the browser, with the data that it had before. */
+  /** Starts the browser, with the data that it had before. A running one is restarted. */
   async switchOn() {
+    await this.switchOff();
     const browser = onDisk(this.profile, ['--ignore-certificate-errors']);
     this.page = await openPage(browser, 'about:blank', { phone: true });
     this.page.setDefaultTimeout(TIMEOUT_MS);
@@ -74,7 +85,7 @@ export class Phone {
   /** Lets the held requests pass whenever the page can do nothing else. */
   async #makeRoundTrips(page) {
     while (!page.isClosed()) {
-      const pids = readdirSync('/proc').filter(pid => about(`${pid}/cmdline`).includes(this.profile));
+      const pids = this.#processes();
       let looks = 0;
       while (looks < LOOKS && !this.link.awaitsNode && !isWorking(pids)) await sleep(LOOK_MS, looks++);
       if (looks === LOOKS) this.link.makeRoundTrip();
@@ -82,8 +93,18 @@ export class Phone {
     }
   }
 
-  switchOff() {
-    return this.page?.context().close();
+  #processes(flag = '') {
+    return readdirSync('/proc').filter(pid =>
+      [this.profile, flag].every(word => about(`${pid}/cmdline`).includes(word)),
+    );
+  }
+
+  get isOn() {
+    return this.page?.isClosed() === false;
+  }
+
+  async switchOff() {
+    if (this.isOn) await this.page.context().close();
   }
 
   load(fragment = '') {
@@ -97,9 +118,10 @@ export class Phone {
 
   /** Resolves with the time at which the page has come to rest. */
   async rests() {
-    for (let [since, cpu] = [Date.now(), await this.#cpu()]; ;) {
+    const renderers = this.#processes(RENDERER);
+    for (let [since, cpu] = [Date.now(), cpuOfAll(renderers)]; ;) {
       await sleep(100);
-      const now = await this.#cpu();
+      const now = cpuOfAll(renderers);
       if (this.link.isBusy || now - cpu > REST_CPU_S) [since, cpu] = [Date.now(), now];
       if (Date.now() - since > REST_MS) return since;
     }
@@ -111,18 +133,30 @@ export class Phone {
     return metrics.find(({ name }) => name === 'ThreadTime').value;
   }
 
+  /** Returns a function that tells the CPU seconds since now: of the page with its workers, and of its main thread. */
+  #startCpuMeter(mainThread) {
+    const before = new Map(this.#processes(RENDERER).map(pid => [pid, cpuOfAll([pid])]));
+    return async () => ({
+      cpuSeconds: this.#processes(RENDERER).reduce((sum, pid) => sum + cpuOfAll([pid]) - (before.get(pid) ?? 0), 0),
+      mainThreadSeconds: (await this.#cpu()) - mainThread,
+    });
+  }
+
   /** Returns a function that tells the cost from now until a time that has just passed. */
   async startMeter() {
-    const cpu = this.page.url() === 'about:blank' ? 0 : await this.#cpu();
+    const isBlank = this.page.url() === 'about:blank';
+    // The start of the browser is no cost of the page.
+    if (isBlank) await this.rests();
+    const cpuSince = this.#startCpuMeter(isBlank ? 0 : await this.#cpu());
     const from = Date.now();
     return async to => {
-      const cpuSeconds = (await this.#cpu()) - cpu;
+      const cpu = await cpuSince();
       const tasks = await this.page.evaluate(() => window.longTasks);
       const durations = tasks.filter(({ time }) => time >= from && time <= to).map(({ duration }) => duration);
       return {
         ms: to - from,
         ...this.link.costBetween(from, to),
-        cpuSeconds,
+        ...cpu,
         longestTaskMs: Math.max(0, ...durations),
       };
     };
@@ -130,8 +164,8 @@ export class Phone {
 
   /** The CPU seconds of a function in the page. */
   async cpuOf(work, argument) {
-    const before = await this.#cpu();
+    const cpuSince = this.#startCpuMeter(await this.#cpu());
     await this.page.evaluate(work, argument);
-    return (await this.#cpu()) - before;
+    return cpuSince();
   }
 }

@@ -1,9 +1,15 @@
 // Measures what people feel: the page in Chromium, behind a mobile link, in a club's private network.
 //
-//   node src/test/web/benchmark/run.mjs [--people=250,1000] [--verbose] PROGRAM…
+//   node src/test/web/benchmark/run.mjs [OPTION…] PROGRAM…
 //
-// Each PROGRAM is a build of `parley`. It goes through all steps twice, with a node for each: once to count the round
-// trips, and once for everything else. The builds take turns at each step. --verbose prints the requests of each trip.
+//   --people=250,1000   the sizes of the club, at least 40
+//   --steps=removal,…   only these steps of steps.mjs
+//   --scale=0.1         a factor for the number of texts that a new device downloads
+//   --only=time|trips   only one of the two passes
+//   --verbose           prints the requests of each row
+//
+// Each PROGRAM is a build of `parley`. It goes through the steps in two passes, with a node for each: one counts the
+// round trips, and one measures everything else. The builds take turns at each step.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -16,7 +22,13 @@ import { install } from '../../../main/web/build.mjs';
 import { bundle, TESTS } from '../runner/build.mjs';
 
 const { values: options, positionals: programs } = parseArgs({
-  options: { people: { type: 'string', default: '250,1000' }, verbose: { type: 'boolean' } },
+  options: {
+    people: { type: 'string', default: '250,1000' },
+    steps: { type: 'string' },
+    scale: { type: 'string', default: '1' },
+    only: { type: 'string' },
+    verbose: { type: 'boolean' },
+  },
   allowPositionals: true,
 });
 if (programs.length === 0) throw new Error('name a build, such as target/parley');
@@ -32,9 +44,16 @@ await bundle({
   format: 'iife',
   globalName: 'floor',
 });
-const [{ Club }, { Phone }, { STEPS }] = await Promise.all(
+const [{ Club }, { Phone }, { SCENARIOS }] = await Promise.all(
   [pathToFileURL(clubScript).href, './phone.mjs', './steps.mjs'].map(path => import(path)),
 );
+
+const names = SCENARIOS.flat().map(({ name }) => name);
+const selected = options.steps?.split(',') ?? names;
+if (!selected.every(name => names.includes(name))) throw new Error(`the steps are ${names.join(', ')}`);
+const isSelected = ({ name }) => selected.includes(name);
+const passes = ['time', 'trips'].filter(pass => pass === (options.only ?? pass));
+if (passes.length === 0) throw new Error('the passes are time and trips');
 
 const env = {
   ...process.env,
@@ -75,6 +94,8 @@ async function setUp(program, people, countsTrips) {
   const joinLink = await run('chat', 'group', 'invite', group, '--uses', String(2 * people));
   // The admin and the newcomer are two of the people.
   const club = await Club.fill(joinLink, group, people - 2);
+  await run('chat', 'group', 'add', group, club.admin.address, '--admin');
+  await run('network', 'add', club.admin.address, '--admin', '--node', new URL(firstLink).origin);
   const [phone, newcomer] = await Promise.all(
     ['phone', 'newcomer'].map(name => Phone.at(new URL(firstLink).origin, join(home, name), countsTrips)),
   );
@@ -82,15 +103,17 @@ async function setUp(program, people, countsTrips) {
     () => phone.switchOff(),
     () => newcomer.switchOff(),
   );
-  return { club, phone, newcomer, joinLink, floorScript, pid };
+  return { club, phone, newcomer, joinLink, floorScript, pid, scale: Number(options.scale) };
 }
 
 const COLUMNS = {
   time: ({ ms }) => ms && `${(ms / 1000).toFixed(2)} s`,
   'round trips': ({ trips }) => trips,
   requests: ({ requests }) => requests,
-  KB: ({ bytes }) => bytes && Math.round(bytes / 1000),
+  'KB down': ({ bytes }) => bytes && Math.round(bytes / 1000),
+  'KB up': ({ bytesUp }) => bytesUp && Math.round(bytesUp / 1000),
   CPU: ({ cpuSeconds }) => `${cpuSeconds.toFixed(2)} s`,
+  'main thread': ({ mainThreadSeconds: seconds }) => seconds && `${seconds.toFixed(2)} s`,
   'longest task': ({ longestTaskMs: ms }) => (ms === 0 ? 'short' : ms && `${Math.round(ms)} ms`),
 };
 
@@ -102,18 +125,28 @@ async function rowsOf(step, setting) {
   return rows;
 }
 
-async function round(people) {
+async function round(people, steps) {
   const builds = [];
-  for (const program of programs)
-    builds.push([await setUp(program, people, false), await setUp(program, people, true)]);
+  for (const program of programs) {
+    const build = {};
+    for (const pass of passes) build[pass] = await setUp(program, people, pass === 'trips');
+    builds.push(build);
+  }
   console.log(`\n${people} people. Each cell has ${programs.join(' → ')}.\n`);
   printRow(['', ...Object.keys(COLUMNS)]);
   printRow(['', ...Object.keys(COLUMNS)].map(() => '---'));
-  for (const step of STEPS) {
+  for (const step of steps) {
     const reports = [];
-    for (const [timed, counted] of builds) {
-      const [rows, counts] = [await rowsOf(step, timed), await rowsOf(step, counted)];
-      reports.push(rows.map((row, i) => ({ ...row, trips: counts[i]?.trips, log: counts[i]?.log })));
+    for (const { time, trips } of builds) {
+      const [rows, counts] = [time && (await rowsOf(step, time)), trips && (await rowsOf(step, trips))];
+      reports.push(
+        (rows ?? counts).map((row, i) => ({
+          ...row,
+          ms: rows?.[i].ms,
+          trips: counts?.[i]?.trips,
+          log: (counts?.[i] ?? row).log,
+        })),
+      );
     }
     for (const [row, { name }] of reports[0].entries()) {
       const costs = reports.map(rows => rows[row]);
@@ -126,10 +159,12 @@ async function round(people) {
 
 try {
   for (const people of options.people.split(',').map(Number)) {
-    try {
-      await round(people);
-    } finally {
-      for (const stop of stops.splice(0).reverse()) await stop();
+    for (const [first, ...others] of SCENARIOS.filter(steps => steps.some(isSelected))) {
+      try {
+        await round(people, [first, ...others.filter(isSelected)]);
+      } finally {
+        for (const stop of stops.splice(0).reverse()) await stop();
+      }
     }
   }
 } finally {

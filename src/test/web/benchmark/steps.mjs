@@ -1,17 +1,22 @@
-// What a member of a club does with a phone. The steps build on each other. Each reports the rows that it measures.
+// What a member of a club does with a phone. Each step reports the rows that it measures.
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { photo } from '../browser/test-media.mjs';
 import { press } from '../browser/user.mjs';
 
-const [TEXTS_OF_A_MONTH, TEXTS_OF_A_WEEK] = [2_800, 700];
+const [TEXTS_OF_A_YEAR, TEXTS_OF_A_MONTH, TEXTS_OF_A_WEEK] = [9_000, 2_800, 700];
+const WITHOUT_KEY = 60;
+const MINUTE_MS = 60_000;
 const [ALBUMS, PHOTOS] = [3, 10];
 /** A phone's list shows at least so many chats. */
 const VISIBLE_CHATS = 8;
+/** So many texts fill more than a screen. */
+const PAGE = 20;
+const [FIELD, SEND] = ['[aria-label="Message"]', 'button[aria-label="Send"]'];
 const [ROW, TEXT, SENT] = ['.chat-row', '.message .text', '.message:has([aria-label="Sent"])'];
 
-async function newDevice({ club, phone, report }) {
-  const last = await club.talk(TEXTS_OF_A_MONTH);
+/** Returns the meter, which starts with the last tap. */
+async function logIn(phone, club) {
   await phone.switchOn();
   await phone.load();
   await press(phone.page, 'I’m already a member');
@@ -20,6 +25,12 @@ async function newDevice({ club, phone, report }) {
   await phone.rests();
   const cost = await phone.startMeter();
   await press(phone.page, 'Restore account');
+  return cost;
+}
+
+async function newDevice({ club, phone, scale, report }) {
+  const last = await club.talk(TEXTS_OF_A_MONTH * scale);
+  const cost = await logIn(phone, club);
   report('new device: list with previews', await cost(await phone.shows(ROW, ...last.slice(0, VISIBLE_CHATS))));
   report('… all texts', await cost(await phone.rests()));
   await phone.switchOff();
@@ -37,8 +48,18 @@ async function coldOpen({ club, phone, report }) {
 
 const titleOf = (phone, title) => phone.page.locator('.chat-row-title').getByText(title, { exact: true });
 
+/** Starts the page, and returns the cost until it is at rest. */
+async function start(phone) {
+  await phone.switchOn();
+  const cost = await phone.startMeter();
+  await phone.load();
+  await phone.shows(ROW);
+  return cost(await phone.rests());
+}
+
 async function openChat(phone, title) {
-  if (await phone.page.locator('.message').count()) await press(phone.page, /^Back/);
+  if (!phone.isOn) await start(phone);
+  if (await phone.page.locator(FIELD).count()) await press(phone.page, /^Back/);
   await titleOf(phone, title).click();
   await phone.rests();
 }
@@ -52,6 +73,44 @@ async function send(phone) {
   const cost = await phone.startMeter();
   await phone.page.getByRole('button', { name: 'Send', exact: true }).dispatchEvent('click');
   return cost(await phone.shows(SENT, text));
+}
+
+/** Types a text as soon as that is possible, and taps without a pause. Returns the time at which it is sent. */
+async function sendAtOnce(phone) {
+  const text = `Answer ${++sent}.`;
+  await phone.page.evaluate(
+    async ([field, button, typed]) => {
+      await window.shows(field, ['']);
+      document.querySelector(field).focus();
+      document.execCommand('insertText', false, typed);
+      await window.shows(`${button}:enabled`, ['']);
+      document.querySelector(button).click();
+    },
+    [FIELD, SEND, text],
+  );
+  return phone.shows(SENT, text);
+}
+
+async function removal({ club, phone, report }) {
+  await openChat(phone, 'Regatta');
+  const remove = async () => {
+    const cost = await phone.startMeter();
+    await club.removeMember();
+    return cost(await phone.rests());
+  };
+  report('a removal arrives', await remove());
+  const cost = await phone.startMeter();
+  report('first text after a removal: typed and tapped at once', await cost(await sendAtOnce(phone)));
+  await remove();
+  report('… tap to sent, after a pause', await send(phone));
+}
+
+async function withoutKeys({ club, phone, report }) {
+  await club.addGroupWithoutKeys('Patrons', WITHOUT_KEY);
+  await openChat(phone, 'Patrons');
+  await send(phone);
+  await sleep(MINUTE_MS);
+  report(`tap to sent after an idle minute, ${WITHOUT_KEY} members without a key`, await send(phone));
 }
 
 async function sending({ club, phone, report }) {
@@ -70,13 +129,15 @@ async function sending({ club, phone, report }) {
 
 async function idling({ phone, report }) {
   if (phone.link.countsTrips) return;
-  await phone.rests();
+  await openChat(phone, 'Regatta');
   const cost = await phone.startMeter();
-  await sleep(60_000);
+  await sleep(MINUTE_MS);
   report('an idle minute, group open', await cost(Date.now()));
 }
 
 async function joining({ joinLink, phone, newcomer, report }) {
+  // With nobody online, the newcomer has to make a key.
+  await phone.switchOff();
   await newcomer.switchOn();
   let cost = await newcomer.startMeter();
   await newcomer.load(new URL(joinLink).hash);
@@ -84,14 +145,18 @@ async function joining({ joinLink, phone, newcomer, report }) {
   await newcomer.page.getByLabel('Your name').fill('Nora');
   await newcomer.rests();
   cost = await newcomer.startMeter();
+  const firstText = sendAtOnce(newcomer);
   await newcomer.page.keyboard.press('Enter');
-  report('"Join", until one can write', await cost(await newcomer.shows('[aria-label="Message"]')));
+  report('"Join", until one can write', await cost(await newcomer.shows(FIELD)));
+  report('… until the first text is sent', await cost(await firstText));
   report('… with the background work', await cost(await newcomer.rests()));
+  await openChat(phone, 'Regatta');
   report('tap to sent, after that join', await send(phone));
   await phone.switchOff();
 }
 
 async function photos({ phone, newcomer, report }) {
+  if (!newcomer.isOn) throw new Error('the step "photos" needs the step "joining"');
   const file = await photo(newcomer.page);
   for (let album = 1; album <= ALBUMS; album++) {
     await newcomer.page.locator('input[type=file]').setInputFiles(Array(PHOTOS).fill(file));
@@ -114,6 +179,7 @@ async function photos({ phone, newcomer, report }) {
 }
 
 async function weekAway({ club, phone, report, floorScript }) {
+  await phone.switchOff();
   const last = await club.talk(TEXTS_OF_A_WEEK);
   await phone.switchOn();
   const cost = await phone.startMeter();
@@ -121,15 +187,16 @@ async function weekAway({ club, phone, report, floorScript }) {
   report('a week away: newest texts', await cost(await phone.shows(ROW, ...last.slice(0, VISIBLE_CHATS))));
   report(`… all ${TEXTS_OF_A_WEEK}`, await cost(await phone.rests()));
 
-  const sample = await club.sample();
+  report('… a start without news', await start(phone));
+
+  const sample = await club.sample(TEXTS_OF_A_WEEK);
   await phone.page.goto('about:blank');
   await phone.page.addScriptTag({ path: floorScript });
   await phone.page.evaluate(input => (window.input = input), [sample, Object.fromEntries(club.keys)]);
   const verifyAndOpen = () => window.floor.verifyAndOpen(...window.input);
   // The first round only lets the browser compile the code.
   await phone.cpuOf(verifyAndOpen);
-  const cpuSeconds = ((await phone.cpuOf(verifyAndOpen)) * TEXTS_OF_A_WEEK) / sample.length;
-  report('… only verifying and decrypting them', { cpuSeconds });
+  report('… only verifying and decrypting them', await phone.cpuOf(verifyAndOpen));
   await phone.switchOff();
 }
 
@@ -149,4 +216,29 @@ async function everybodyReads({ club, phone, pid, report }) {
   report('the node: one text that all read', { ...cost, requests: `${events} events` });
 }
 
-export const STEPS = [newDevice, coldOpen, sending, idling, joining, photos, weekAway, everybodyReads];
+async function thirdYear({ club, phone, scale, report }) {
+  const last = await club.age(TEXTS_OF_A_YEAR * scale);
+  const cost = await logIn(phone, club);
+  report(
+    'new device in year 3: list with previews',
+    await cost(await phone.shows(ROW, ...last.slice(0, VISIBLE_CHATS))),
+  );
+  await titleOf(phone, 'Regatta').dispatchEvent('click');
+  report('… and the newest page of a chat', await cost(await phone.shows(TEXT, ...club.rooms[0].texts.slice(-PAGE))));
+  report('… all texts', await cost(await phone.rests()));
+}
+
+async function missingKey({ club, phone, report }) {
+  report('a start in year 3', await start(phone));
+  const cost = await phone.startMeter();
+  await club.sayWithLostKey();
+  report('a text arrives whose key is missing for good', await cost(await phone.rests()));
+  report('… the next start', await start(phone));
+  report('… the one after that', await start(phone));
+}
+
+/** Each scenario has a club of its own. Its first step logs the user in, and the others need that. */
+export const SCENARIOS = [
+  [newDevice, coldOpen, sending, idling, joining, photos, removal, weekAway, withoutKeys, everybodyReads],
+  [thirdYear, missingKey],
+];
