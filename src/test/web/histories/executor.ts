@@ -9,6 +9,7 @@ import { SECOND } from './clock';
 import * as deeds from './deeds';
 import type { Device } from './device';
 import { endRound } from './judge';
+import { passMonths } from './months';
 import type { Person, Room, Text } from './record';
 import type { Action, Step } from './steps';
 import { badGateway, killBeforeAnswer, loseAnswer, MESSAGE, WRITE } from './wire';
@@ -263,5 +264,6 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     await world.servers.bringBack(named(world.servers.isolated, step.node));
   },
 
-  'end round': endRound,
+  'end round': async world => void (await endRound(world)),
+  'months pass': (world, { days }) => passMonths(world, days),
 };

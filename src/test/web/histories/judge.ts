@@ -60,14 +60,16 @@ export async function judge(world: World): Promise<Verdict> {
 }
 
 /** After the verdict everybody reads everything, and the next round begins. */
-export async function endRound(world: World): Promise<void> {
-  const { members, views } = await judge(world);
+export async function endRound(world: World): Promise<Verdict> {
+  const verdict = await judge(world);
+  const { members, views } = verdict;
   world.tell('all devices show what they should');
   for (const { device, room } of views.filter(({ row }) => row?.unread)) await device.app.markRead(room.id);
   for (const { device, messages } of views) for (const { id } of messages) device.read.add(id);
   await world.rest();
   world.record.round++;
   members.forEach((people, room) => room.members.set(world.record.round, people));
+  return verdict;
 }
 
 /** What was only in memory must not matter. */

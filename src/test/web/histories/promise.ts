@@ -14,6 +14,7 @@ export type Excuse =
   | 'it was never shown as sent'
   | 'it was written for others'
   | 'it has disappeared'
+  | 'it had expired before the device could fetch it'
   | 'its author was no member'
   | 'the nodes have lost it, and its author is out'
   | 'the nodes have lost its file, and Java keeps no copy'

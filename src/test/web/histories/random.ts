@@ -25,13 +25,22 @@ const FOUNDERS = [
 
 export const setupOf = (seed: number): Setup => ({ nodes: NODES[seed % 3]!, ...FOUNDERS[seed % 2]! });
 
+/** After 20 and 350 days, a text is still on the nodes although its key is older than the retention. */
+const PAUSE_DAYS = [20, 200, 350];
+
+/** Two of five seeds last for years. */
+const pauseBefore = (round: number, seed: number): Step =>
+  seed % 5 < 2
+    ? { action: 'months pass', days: new Dice(`${seed} ${round}`).pick(PAUSE_DAYS)! }
+    : { action: 'end round' };
+
 /** Each choice depends on the state of the world, so the caller must execute a step before it takes the next. */
 export function* randomSteps(world: World, seed: number, isTimeUp: () => boolean): Generator<Step> {
   const faults = { ...DEVICE_FAULTS, ...NODE_FAULTS, ...(world.servers.nodes.length > 1 && NETWORK_FAULTS) };
   let texts = 0;
   const newText = () => `t${++texts}`;
   for (let round = 1; round <= ROUNDS; round++) {
-    if (round > 1) yield { action: 'end round' };
+    if (round > 1) yield pauseBefore(round, seed);
     for (let choice = 0; choice < CHOICES_IN_A_ROUND; choice++) {
       if (isTimeUp()) return;
       // Each choice has its own dice, so another timing changes no later choice.

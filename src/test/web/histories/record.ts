@@ -67,6 +67,8 @@ export interface Text extends Deed {
   readonly stamps: Set<Time>;
   /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */
   disappears?: Time;
+  /** Set once it has expired on the nodes: the devices that showed it then. */
+  keptBy?: ReadonlySet<Device>;
 }
 
 /** A dialog or a group. */

@@ -154,6 +154,11 @@ export class Servers {
     }
   }
 
+  /** Each node deletes expired records by a timer of its own, which does not follow the skipped time. */
+  async expire(nodes = this.nodes): Promise<void> {
+    for (const command of ['confirm', 'expire']) await Promise.all(nodes.map(node => node.ask(command)));
+  }
+
   /** Waits until the nodes that reach each other hold the same records, and have updated their listed groups. */
   async converge(): Promise<void> {
     const { clock } = this.world;
@@ -167,8 +172,7 @@ export class Servers {
       const digests = (await askAll('digest')).map(roots => (hasFuture ? roots.split(', ')[OPS_DOMAIN] : roots));
       if (new Set(digests).size <= 1) return true;
       if (clock.now() - this.lastWrite < LIVE_EDGE_MS) await clock.skip(LIVE_EDGE_MS);
-      // Each node deletes expired records by a timer of its own, which does not follow the skipped time.
-      for (const command of ['confirm', 'expire']) await askAll(command);
+      await this.expire(linked);
       return false;
     }, 'the same records at all nodes');
   }

@@ -72,6 +72,8 @@ export const ARGUMENTS = {
 
   /** Ends all faults and runs the oracle. The oracle also runs after the last step of every history. */
   'end round': {},
+  /** Ends the round too. Then the nodes delete what has expired, and the admins replace their links. */
+  'months pass': { days: count },
 };
 
 /**

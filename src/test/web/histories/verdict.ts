@@ -99,8 +99,11 @@ class RoomVerdict {
         text.disappears = Math.min(text.disappears ?? Infinity, message.disappears ?? Infinity);
       }
       for (const view of this.views) this.checkCopies(text, view);
-      for (const view of ofMembers) this.checkText(text, view);
-      this.checkAgreement(text, ofMembers);
+      const holders = ofMembers.filter(({ device }) => text.keptBy?.has(device) ?? true);
+      if (ofMembers.some(view => !holders.includes(view) && !view.texts.has(text.name)))
+        this.except('it had expired before the device could fetch it', text);
+      for (const view of holders) this.checkText(text, view);
+      this.checkAgreement(text, holders);
       this.checkPin(text, ofMembers);
     }
     for (const view of ofMembers) {
@@ -185,7 +188,8 @@ class RoomVerdict {
       else differs('disappears only on other devices');
     }
     if (view.files.get(text.name) !== text.file) {
-      if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
+      if (text.keptBy) this.except('it had expired before the device could fetch it', text);
+      else if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
       else if (promised.mayLackFile(text)) this.except('the nodes have lost its file, and Java keeps no copy', text);
       else this.find('unreadable', view, `the file of ${text.name} is ${view.files.get(text.name)}`, text);
     }

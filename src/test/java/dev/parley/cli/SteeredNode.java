@@ -120,7 +120,7 @@ final class SteeredNode {
           vertx
               .eventBus()
               .publish(Addresses.of(node.peerId()).clocks(), new PeerClocks(1, List.of(0L)));
-      case "expire" -> Writers.expireNow(vertx);
+      case "expire" -> Writers.expireNow(vertx).await();
       case "flood" ->
           Flood.store(vertx, node, Address.parse(words[1]), Long.parseLong(words[2])).await();
       case "block" -> tellPeers(new PeerCommand.Block(words[1]));

@@ -5,6 +5,7 @@ import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseDirectory;
 import dev.parley.node.store.purge.PurgedRows;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ final class Expiry {
   private Future<?> compaction = Future.succeededFuture();
   private boolean compacting;
   private long timer = -1;
+  private Promise<Void> runEnded = Promise.promise();
 
   /** The records that this run has deleted. */
   private long deleted;
@@ -76,6 +78,12 @@ final class Expiry {
             });
   }
 
+  /** Starts a run at once. The future completes when that run has ended. */
+  Future<Void> runNow() {
+    schedule(1);
+    return runEnded.future();
+  }
+
   /**
    * Makes the next slice longer by the records that were just stored. So expiry is faster than the
    * writes, however busy the writer is, and delays them by less than they took themselves.
@@ -110,6 +118,8 @@ final class Expiry {
       writes.reset();
     }
     schedule(writes.msToNextExpiry());
+    runEnded.complete();
+    runEnded = Promise.promise();
   }
 
   /** Answers an operator. A compaction that is running already ends before the new one begins. */

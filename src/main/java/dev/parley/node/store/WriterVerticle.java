@@ -136,9 +136,9 @@ final class WriterVerticle extends VerticleBase {
         .compose(closed -> Workers.afterQueuedTasks(context));
   }
 
-  /** Starts the next expiry now, instead of at its time. */
-  void expireNow() {
-    context.runOnContext(turn -> expiry.schedule(1));
+  /** Starts the next expiry now, instead of at its time. The future completes at its end. */
+  Future<Void> expireNow() {
+    return Future.future(ended -> context.runOnContext(turn -> expiry.runNow().onComplete(ended)));
   }
 
   private WriteQueue.Bounds<Submission> bounds() {

@@ -346,6 +346,10 @@ final class SteeredDevice implements Outbox.Listener {
             .map(PageJson::row)
             .findFirst()
             .orElse(null);
+    if (chat instanceof Recipient.Group) {
+      // Fetches the renewals of old pins. A former member is refused.
+      await(client.pinned(chatId).otherwiseEmpty());
+    }
     List<ChatMessage> messages = messages(chat);
     JsonObject files = new JsonObject();
     for (ChatMessage message : messages) {

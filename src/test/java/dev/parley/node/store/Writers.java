@@ -1,5 +1,6 @@
 package dev.parley.node.store;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 
@@ -8,11 +9,13 @@ public final class Writers {
 
   private Writers() {}
 
-  public static void expireNow(Vertx vertx) {
-    ((VertxInternal) vertx)
-        .deploymentManager().deployments().stream()
-            .flatMap(deployed -> deployed.deployment().instances().stream())
-            .filter(WriterVerticle.class::isInstance)
-            .forEach(writer -> ((WriterVerticle) writer).expireNow());
+  public static Future<?> expireNow(Vertx vertx) {
+    return Future.all(
+        ((VertxInternal) vertx)
+            .deploymentManager().deployments().stream()
+                .flatMap(deployed -> deployed.deployment().instances().stream())
+                .filter(WriterVerticle.class::isInstance)
+                .map(writer -> ((WriterVerticle) writer).expireNow())
+                .toList());
   }
 }
