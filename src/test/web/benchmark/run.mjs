@@ -19,7 +19,7 @@ import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { install } from '../../../main/web/build.mjs';
-import { bundle, TESTS } from '../runner/build.mjs';
+import { bundle, fastSignatures, TESTS } from '../runner/build.mjs';
 
 const { values: options, positionals: programs } = parseArgs({
   options: {
@@ -36,7 +36,7 @@ if (programs.length === 0) throw new Error('name a build, such as target/parley'
 const directory = mkdtempSync(join(tmpdir(), 'parley-benchmark-'));
 const [clubScript, floorScript] = ['club.mjs', 'floor.js'].map(name => join(directory, name));
 install(join(TESTS, 'browser'));
-await bundle({ entryPoints: [join(TESTS, 'benchmark/club.ts')], outfile: clubScript });
+await bundle({ entryPoints: [join(TESTS, 'benchmark/club.ts')], outfile: clubScript, plugins: [fastSignatures] });
 await bundle({
   entryPoints: [join(TESTS, 'benchmark/floor.ts')],
   outfile: floorScript,

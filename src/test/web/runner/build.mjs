@@ -46,7 +46,7 @@ export async function bundle(options) {
 }
 
 /** A plugin for esbuild that replaces the engine's secp256k1 with fast-signatures.ts. */
-const fastSignatures = {
+export const fastSignatures = {
   name: 'fast-signatures',
   setup(build) {
     build.onResolve({ filter: /^@noble\/curves\/secp256k1/ }, ({ importer }) =>
