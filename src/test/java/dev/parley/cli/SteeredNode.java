@@ -21,6 +21,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -50,8 +51,7 @@ final class SteeredNode {
     this.vertx = vertx;
     this.aheadMs = aheadMs;
     NodeOptions options =
-        withPushService(
-            NodeConfig.load(null, settings, Map.of()).options(), settings.get("PUSH_SERVICE_PORT"));
+        withPushService(NodeConfig.load(null, settings, Map.of()).options(), settings);
     node = Parley.create(vertx, options.withClock(this::now)).await();
     node.certified().await();
   }
@@ -163,12 +163,18 @@ final class SteeredNode {
   }
 
   /** No setting lets a node reach a push service on its own machine, or at another port. */
-  private static NodeOptions withPushService(NodeOptions options, String port) {
+  private static NodeOptions withPushService(NodeOptions options, Map<String, String> settings) {
+    String port = settings.get("PUSH_SERVICE_PORT");
     if (port == null) {
       return options;
     }
+    String certificate = settings.get("PUSH_SERVICE_CERTIFICATE");
     PushNetwork local =
-        new PushNetwork(InetAddress::getAllByName, address -> true, Integer.parseInt(port), null);
+        new PushNetwork(
+            host -> new InetAddress[] {InetAddress.getLoopbackAddress()},
+            address -> true,
+            Integer.parseInt(port),
+            certificate == null ? null : new PemTrustOptions().addCertPath(certificate));
     return options.withHttp(
         options.http().withPush(Copy.with(options.http().push(), "network", local)));
   }

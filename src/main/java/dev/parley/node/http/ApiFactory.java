@@ -250,7 +250,8 @@ final class ApiFactory {
               addresses,
               clock,
               streamQuota::has,
-              pushMetrics));
+              pushMetrics,
+              isPrivate));
     }
     if (isPrivate) {
       verticles.add(

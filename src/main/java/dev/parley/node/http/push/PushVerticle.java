@@ -68,6 +68,7 @@ public final class PushVerticle extends VerticleBase {
   private final Predicate<Address> isThere;
   private final PushMetrics metrics;
   private final boolean isInPool;
+  private final boolean isPrivate;
   private final Map<Address, PendingNotification> pending = new HashMap<>();
   private final LimitedQueue<PendingNotification> decisions =
       new LimitedQueue<>(MAX_QUERIES, this::decide);
@@ -96,7 +97,8 @@ public final class PushVerticle extends VerticleBase {
       Addresses addresses,
       InstantSource clock,
       Predicate<Address> isThere,
-      PushMetrics metrics) {
+      PushMetrics metrics,
+      boolean isPrivate) {
     this.push = push;
     this.shared = shared;
     this.claims = new PushClaims(pool, push.subscriptions(), isThere, clock.millis());
@@ -105,6 +107,7 @@ public final class PushVerticle extends VerticleBase {
     this.isThere = isThere;
     this.metrics = metrics;
     this.isInPool = pool != Pool.NONE;
+    this.isPrivate = isPrivate;
   }
 
   @Override
@@ -117,13 +120,7 @@ public final class PushVerticle extends VerticleBase {
     ticks = Alarm.of(vertx, this::tick);
     ticks.within(TICK_MS);
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
-    vertx.setPeriodic(
-        SAVE_MS,
-        timer ->
-            reader
-                .confirmedTimeMs()
-                .onSuccess(push.subscriptions()::removeOld)
-                .eventually(this::save));
+    vertx.setPeriodic(SAVE_MS, timer -> expire().eventually(this::save));
     // A message that came between a new subscription and the next tick would get no push.
     push.subscriptions().onNewUser(user -> context.runOnContext(now -> feed.add(user)));
     return feed.start();
@@ -145,6 +142,13 @@ public final class PushVerticle extends VerticleBase {
     while (!delayed.isEmpty() && delayed.peek().dueMs() <= monotonicMs()) {
       endOldestDelay();
     }
+  }
+
+  /** At a private node the roster bounds the subscriptions, so they do not expire. */
+  private Future<?> expire() {
+    return isPrivate
+        ? Future.succeededFuture()
+        : reader.confirmedTimeMs().onSuccess(push.subscriptions()::removeOld);
   }
 
   private Future<Void> save() {

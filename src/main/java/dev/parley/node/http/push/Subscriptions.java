@@ -5,6 +5,7 @@ import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ public final class Subscriptions {
   /** New subscriptions per IP address and day. The user limit is not enough: new users are free. */
   static final int PER_IP = 100;
 
-  /** The subscriptions of a user expire after this time without a visit. */
+  /** Unless the node is private, a user's subscriptions expire after so long without a visit. */
   static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
 
   /** When all users together have this many mutes, only short lists can still grow. */
@@ -35,6 +36,10 @@ public final class Subscriptions {
   static final int SHORT_LIST = 50;
 
   private static final int MAX_IPS = 10_000;
+
+  private static final Comparator<Browser> BY_RENEWAL =
+      Comparator.<Browser>comparingLong(browser -> browser.renewedMs)
+          .thenComparingLong(browser -> browser.place.number());
 
   /** Thrown when a limit of subscriptions is reached. */
   public static final class TooMany extends RuntimeException {
@@ -53,13 +58,27 @@ public final class Subscriptions {
    */
   record Copy(List<String> lines, long seenMs, boolean isEdited) {}
 
-  private record Browser(Subscription subscription, NetworkShares.Place place) {}
+  private static final class Browser {
+    final Subscription subscription;
+    final NetworkShares.Place place;
+
+    /** A visit of the user also renews the most recently renewed browser. */
+    long renewedMs;
+
+    Browser(Subscription subscription, NetworkShares.Place place) {
+      this.subscription = subscription;
+      this.place = place;
+    }
+  }
 
   private static final class Owner {
     final Map<String, Browser> browsers = new HashMap<>();
     final RecentNews news = new RecentNews();
-    long seenMs;
     Mutes mutes = Mutes.NONE;
+
+    Browser newest() {
+      return Collections.max(browsers.values(), BY_RENEWAL);
+    }
   }
 
   private final PushServices services;
@@ -86,7 +105,8 @@ public final class Subscriptions {
   }
 
   /**
-   * Adds a browser, or renews it. Throws {@link Malformed} or {@link TooMany}.
+   * Adds a browser, or renews it. Above {@link #PER_USER}, it replaces the user's least recently
+   * renewed one. Throws {@link Malformed} or {@link TooMany}.
    *
    * @param ip the key of the client's IP address
    * @param network the networks of that address
@@ -96,20 +116,25 @@ public final class Subscriptions {
     Subscription added = new Subscription(user, services.check(endpoint));
     Owner owner = owners.get(user);
     if (owner == null || !owner.browsers.containsKey(added.id())) {
-      requireAllowed(owner, ip, nowMs);
+      requireAllowed(ip, nowMs);
+      if (owner != null && owner.browsers.size() >= PER_USER) {
+        removeHere(user, Collections.min(owner.browsers.values(), BY_RENEWAL).subscription.id());
+      }
       makeRoom(network);
       newOfIps.merge(ip, 1, Integer::sum);
       unshared.put(user, true);
     }
-    seen(user, nowMs);
-    put(added, network, nowMs);
+    if (owner != null && owner.newest().subscription.equals(added)) {
+      seen(user, nowMs);
+    } else {
+      // Renewals stay ordered even if the clock goes back.
+      put(added, network, Math.max(nowMs, seenMs(user) + 1));
+      markUnshared(user);
+    }
     return added;
   }
 
-  private void requireAllowed(Owner owner, Object ip, long nowMs) {
-    if (owner != null && owner.browsers.size() >= PER_USER) {
-      throw new TooMany("you have " + PER_USER + " browsers with notifications: remove one first");
-    }
+  private void requireAllowed(Object ip, long nowMs) {
     if (day != nowMs / Hlc.DAY_MS) {
       day = nowMs / Hlc.DAY_MS;
       newOfIps.clear();
@@ -131,7 +156,7 @@ public final class Subscriptions {
   }
 
   /** A renewed subscription keeps its place. */
-  private void put(Subscription added, ClientNetwork network, long seenMs) {
+  private void put(Subscription added, ClientNetwork network, long renewedMs) {
     if (!owners.containsKey(added.user())) {
       newUserHandler.accept(added.user());
     }
@@ -139,22 +164,17 @@ public final class Subscriptions {
     if (!owner.browsers.containsKey(added.id())) {
       owner.browsers.put(added.id(), new Browser(added, shares.add(network, added)));
       size++;
-      changed = true;
     }
-    see(owner, seenMs);
-  }
-
-  /** Records a visit. The file is rewritten only if the day has changed, not at each visit. */
-  private void see(Owner owner, long nowMs) {
-    changed |= nowMs / Hlc.DAY_MS != owner.seenMs / Hlc.DAY_MS;
-    owner.seenMs = Math.max(owner.seenMs, nowMs);
+    Browser browser = owner.browsers.get(added.id());
+    browser.renewedMs = Math.max(browser.renewedMs, renewedMs);
+    changed = true;
   }
 
   public synchronized List<Subscription> of(Address user) {
     Owner owner = owners.get(user);
     return owner == null
         ? List.of()
-        : owner.browsers.values().stream().map(Browser::subscription).toList();
+        : owner.browsers.values().stream().map(browser -> browser.subscription).toList();
   }
 
   /** Removes a subscription of a user; false if there is none with this id. */
@@ -172,7 +192,7 @@ public final class Subscriptions {
     if (removed == null) {
       return false;
     }
-    shares.remove(removed.place());
+    shares.remove(removed.place);
     size--;
     changed = true;
     if (owner.browsers.isEmpty()) {
@@ -187,15 +207,18 @@ public final class Subscriptions {
     of(user).forEach(subscription -> removeHere(user, subscription.id()));
   }
 
-  /** Records a visit of the user. */
+  /** Records a visit of the user. Only the first visit of a day is saved and shared. */
   public synchronized void seen(Address user, long nowMs) {
     Owner owner = owners.get(user);
-    if (owner != null) {
-      if (nowMs / Hlc.DAY_MS > owner.seenMs / Hlc.DAY_MS) {
-        markUnshared(user);
-      }
-      see(owner, nowMs);
+    if (owner == null) {
+      return;
     }
+    Browser newest = owner.newest();
+    if (nowMs / Hlc.DAY_MS > newest.renewedMs / Hlc.DAY_MS) {
+      markUnshared(user);
+      changed = true;
+    }
+    newest.renewedMs = Math.max(newest.renewedMs, nowMs);
   }
 
   /** Replaces a user's mutes; false if the user has no subscription. Throws {@link TooMany}. */
@@ -237,8 +260,8 @@ public final class Subscriptions {
 
   synchronized void removeOld(long nowMs) {
     owners.values().stream()
-        .filter(owner -> nowMs - owner.seenMs > KEPT_MS)
-        .flatMap(owner -> owner.browsers.values().stream().map(Browser::subscription))
+        .filter(owner -> nowMs - owner.newest().renewedMs > KEPT_MS)
+        .flatMap(owner -> owner.browsers.values().stream().map(browser -> browser.subscription))
         .toList()
         .forEach(old -> removeHere(old.user(), old.id()));
   }
@@ -260,22 +283,22 @@ public final class Subscriptions {
     Set<Address> written = new HashSet<>();
     return owners.values().stream()
         .flatMap(owner -> owner.browsers.values().stream())
-        .sorted(Comparator.comparingLong(browser -> browser.place().number()))
-        .map(browser -> line(browser, written.add(browser.subscription().user())))
+        .sorted(Comparator.comparingLong(browser -> browser.place.number()))
+        .map(browser -> line(browser, written.add(browser.subscription.user())))
         .toList();
   }
 
   /** The first line of a user ends with the user's mutes. */
   private String line(Browser browser, boolean isFirst) {
-    Address user = browser.subscription().user();
-    ClientNetwork network = browser.place().network();
+    Address user = browser.subscription.user();
+    ClientNetwork network = browser.place.network();
     return String.join(
             " ",
             user.toString(),
-            Long.toString(owners.get(user).seenMs),
+            Long.toString(browser.renewedMs),
             network.provider(),
             network.site(),
-            browser.subscription().endpoint().toString(),
+            browser.subscription.endpoint().toString(),
             isFirst ? mutes(user).encode() : "")
         .strip();
   }
@@ -297,13 +320,13 @@ public final class Subscriptions {
     }
     List<String> lines = new ArrayList<>();
     owner.browsers.values().forEach(browser -> lines.add(line(browser, lines.isEmpty())));
-    return new Copy(lines, owner.seenMs, isEdited);
+    return new Copy(lines, owner.newest().renewedMs, isEdited);
   }
 
   /** The time of the user's last visit; 0 without a subscription. */
   synchronized long seenMs(Address user) {
     Owner owner = owners.get(user);
-    return owner == null ? 0 : owner.seenMs;
+    return owner == null ? 0 : owner.newest().renewedMs;
   }
 
   /** Takes the lines of another node, unless a change that was made here is still to be sent. */
@@ -332,12 +355,12 @@ public final class Subscriptions {
     String[] parts = line.split(" ", 6);
     try {
       if (parts.length >= 5) {
-        long seenMs = Long.parseLong(parts[1]);
+        long renewedMs = Long.parseLong(parts[1]);
         Subscription saved = new Subscription(Address.parse(parts[0]), services.check(parts[4]));
         if (size >= MAX && !of(saved.user()).contains(saved)) {
           return;
         }
-        put(saved, new ClientNetwork(parts[2], parts[3]), seenMs);
+        put(saved, new ClientNetwork(parts[2], parts[3]), renewedMs);
         if (parts.length == 6) {
           setMutes(owners.get(saved.user()), Mutes.decode(parts[5]));
         }

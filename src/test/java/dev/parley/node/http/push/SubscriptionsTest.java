@@ -1,7 +1,9 @@
 package dev.parley.node.http.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.base.Malformed;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
@@ -26,6 +28,43 @@ class SubscriptionsTest {
     subscriptions.removeAll(user);
     add("phone");
     assertThat(reported).containsExactly(user, user);
+  }
+
+  @Test
+  void a_sixth_browser_replaces_the_least_recently_renewed_one() {
+    List.of("a", "b", "c", "d", "e", "a").forEach(this::add);
+    subscriptions.seen(user, 1_000);
+
+    add("f");
+
+    assertThat(browsers()).containsExactlyInAnyOrder("/a", "/c", "/d", "/e", "/f");
+  }
+
+  @Test
+  void the_order_of_renewals_survives_a_restart() {
+    List.of("a", "b", "c", "d", "e").forEach(this::add);
+    subscriptions.changes();
+    add("a");
+    List<String> saved = subscriptions.changes();
+    subscriptions.removeAll(user);
+    saved.forEach(subscriptions::read);
+
+    add("f");
+
+    assertThat(browsers()).containsExactlyInAnyOrder("/a", "/c", "/d", "/e", "/f");
+  }
+
+  @Test
+  void an_invalid_endpoint_replaces_nothing() {
+    List.of("a", "b", "c", "d", "e").forEach(this::add);
+
+    assertThatThrownBy(() -> add("not a path")).isInstanceOf(Malformed.class);
+
+    assertThat(browsers()).hasSize(5);
+  }
+
+  private List<String> browsers() {
+    return subscriptions.of(user).stream().map(Subscription::target).toList();
   }
 
   private void add(String browser) {
