@@ -6,7 +6,9 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { Api } from 'engine/sync/node/api';
 import type { Parley } from 'model';
+import { env, TestEnvironment } from './environment';
 import { directory } from './nodes.mjs';
 import { apiOf } from './private-network';
 import { program } from './runner/programs.mjs';
@@ -32,9 +34,11 @@ export async function startPushService() {
       PUSH_SERVICE_CERTIFICATE: certificate,
     },
     /** Subscribes a new endpoint for a user. The returned function counts its pushes. */
-    async subscribe(user: Parley, node: string): Promise<() => number> {
+    async subscribe(user: Parley, node: string, now = env.now): Promise<() => number> {
       const path = `/${randomUUID()}`;
-      await (await apiOf(user, node)).post('/push', { endpoint: `https://${HOST}${path}` });
+      await new Api(new TestEnvironment(now), node, (await apiOf(user, node)).signer).post('/push', {
+        endpoint: `https://${HOST}${path}`,
+      });
       return () => paths.filter(one => one === path).length;
     },
   };

@@ -1,11 +1,16 @@
 /** A club's first three years, with two nodes that really delete what has expired. */
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import * as deeds from './histories/deeds';
 import { type Device, KINDS } from './histories/device';
-import { judge } from './histories/judge';
+import { inWorld, judge } from './histories/judge';
 import { passMonths } from './histories/months';
 import type { Room } from './histories/record';
-import { say, shown, story } from './histories/story';
+import { say, shown } from './histories/story';
+import type { Tab } from './histories/tab';
+import type { Node } from './nodes.mjs';
+import { startPushService } from './push-service';
+import { until } from './wait.mjs';
 
 async function pinsOn({ app, world }: Device, room: Room): Promise<string[]> {
   // The Java client asks for the key of a pin when its user first looks.
@@ -15,46 +20,61 @@ async function pinsOn({ app, world }: Device, room: Room): Promise<string[]> {
   return messages.flatMap(({ id, content }) => (pins.includes(id) && content.type === 'text' ? content.text : []));
 }
 
-story('after three years, pins, keys and notifications still work', 2, async ({ world, a, b, ada, ben, cem }) => {
-  const general = (await deeds.createGroup(ada, 'General', [ben.person, cem.person], true))!;
-  await deeds.makeLink(ada, general);
-  const dialog = await deeds.dialogOf(ben.person, cem.person);
-  dialog.members.set(world.record.round, dialog.members.get(0)!);
-  await world.settle();
-  const rules = await say(cem, general, { name: 'rules' });
-  assert.ok(await deeds.pin(ada, rules, true));
-  await passMonths(world, 250);
-  assert.ok(await deeds.edit(cem, rules));
-  for (const days of [250, 230]) await passMonths(world, days);
+test('after three years, pins, keys and notifications still work', () =>
+  inWorld('three-years', 2, async world => {
+    const service = await startPushService();
+    for (const node of world.servers.nodes) Object.assign(node.settings, service.settings);
+    const [a, b] = world.servers.nodes as [Node, Node];
+    const [ada, ben, cem] = (await deeds.found(world, { Ada: 'page', Ben: 'page', Cem: 'page' })) as [
+      Device,
+      Device,
+      Device,
+    ];
+    const general = (await deeds.createGroup(ada, 'General', [ben.person, cem.person], true))!;
+    await deeds.makeLink(ada, general);
+    const dialog = await deeds.dialogOf(ben.person, cem.person);
 
-  // The dialog's key will be older than the retention, and nobody will be there to grant it again.
-  await say(ben, dialog, { name: 'hello' });
-  await passMonths(world, 25);
-  await say(cem, dialog, { name: 'goodbye' });
-  await deeds.expel(ada, cem.person);
-  await passMonths(world, 200);
-  await say(ada, general, { name: 'autumn' });
-  await passMonths(world, 150);
-  ben.kill();
-
-  for (const kind of KINDS) {
-    const phone = (await deeds.anotherDevice(ben, kind, b))!;
     await world.settle();
-    const { messages } = await phone.app.scrollThrough(dialog.id);
-    assert.deepEqual(
-      messages.flatMap(({ content }) => (content.type === 'text' ? content.text : [])),
-      ['goodbye'],
-      kind,
-    );
-    phone.kill();
-  }
-  for (const kind of KINDS) {
-    const newcomer = (await deeds.newcomer(world, `Newcomer with ${kind}`, kind, a, general))!;
-    await world.settle();
-    assert.deepEqual(await pinsOn(newcomer, general), ['rules edit 1'], kind);
-  }
+    const rules = await say(cem, general, { name: 'rules' });
+    assert.ok(await deeds.pin(ada, rules, true));
+    await passMonths(world, 250);
+    assert.ok(await deeds.edit(cem, rules));
+    for (const days of [250, 230]) await passMonths(world, days);
 
-  const verdict = await judge(world);
-  assert.deepEqual([...verdict.exceptions.keys()], ['it had expired before the device could fetch it']);
-  assert.deepEqual(shown(verdict, ben, dialog), ['hello', 'goodbye']);
-});
+    // The dialog's key will be older than the retention, and nobody will be there to grant it again.
+    await say(ben, dialog, { name: 'hello' });
+    await passMonths(world, 25);
+    await say(cem, dialog, { name: 'goodbye' });
+    await deeds.expel(ada, cem.person);
+    await passMonths(world, 200);
+    await say(ben, general, { name: 'autumn' });
+    const pushes = await service.subscribe((ben.app as Tab).parley, b.url, world.clock.now);
+    await passMonths(world, 150, async () => {
+      await ada.start();
+      await world.settle();
+      await say(ada, general, { name: 'spring' });
+      await until(() => pushes() > 0, 'a push to the phone that was off all winter');
+    });
+    ben.kill();
+
+    for (const kind of KINDS) {
+      const phone = (await deeds.anotherDevice(ben, kind, b))!;
+      await world.settle();
+      const { messages } = await phone.app.scrollThrough(dialog.id);
+      assert.deepEqual(
+        messages.flatMap(({ content }) => (content.type === 'text' ? content.text : [])),
+        ['goodbye'],
+        kind,
+      );
+      phone.kill();
+    }
+    for (const kind of KINDS) {
+      const newcomer = (await deeds.newcomer(world, `Newcomer with ${kind}`, kind, a, general))!;
+      await world.settle();
+      assert.deepEqual(await pinsOn(newcomer, general), ['rules edit 1'], kind);
+    }
+
+    const verdict = await judge(world);
+    assert.deepEqual([...verdict.exceptions.keys()], ['it had expired before the device could fetch it']);
+    assert.deepEqual(shown(verdict, ben, dialog), ['hello', 'goodbye']);
+  }));

@@ -7,7 +7,8 @@ import type { World } from './world';
 /** The default of a private network. */
 const MESSAGE_DAYS = 365;
 
-export async function passMonths(world: World, days: number): Promise<void> {
+/** @param beforeRestart runs when the time has passed, and the devices are still off */
+export async function passMonths(world: World, days: number, beforeRestart?: () => Promise<void>): Promise<void> {
   const { clock, record, servers } = world;
   const { views } = await endRound(world);
   world.tell(`${days} days pass, in which all devices are off`);
@@ -21,6 +22,7 @@ export async function passMonths(world: World, days: number): Promise<void> {
       text.keptBy ??= new Set(views.filter(view => view.texts.has(text.name)).map(view => view.device));
   }
 
+  await beforeRestart?.();
   await world.heal();
   await world.settle();
   const { app } = record.people[0]!.devices[0]!;
