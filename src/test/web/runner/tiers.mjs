@@ -13,6 +13,7 @@ const GATE = [
   'history-shrink',
   'invitations',
   'key-rules',
+  'key-search',
   'languages',
   'markdown',
   'protocol',

@@ -147,8 +147,8 @@ export class ChatList {
     const { chat_id: id, kind, peer, last } = listed;
     const stored = () => this.tables.chat.at(id).peek();
     if (!peer && (!stored()?.role || stored()!.joinLost)) {
-      // The preview will need a key, so that is asked for at the same time.
-      const keys = last && this.grants.readPage({ id, kind }).catch(tolerate(this.session.env));
+      // The preview will need a key, most likely the newest, so that is asked for at the same time.
+      const keys = last && this.grants.readPage({ id, kind }, { limit: 1 }).catch(tolerate(this.session.env));
       await Promise.all([this.groups.refresh(id), keys]);
     }
     const chat = stored();

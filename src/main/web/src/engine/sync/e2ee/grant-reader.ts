@@ -19,7 +19,7 @@ import type { Audiences } from './audiences';
 import { type KeyStore, storedKey } from './key-store';
 
 /** The newest grants usually have the key that is missing, and one of a large group has 24 KB. */
-const [FIRST_PAGE, PAGE] = [4, 16];
+const [MIN_PAGE, MAX_PAGE] = [4, 16];
 /** A hostile node could send pages for ever. */
 const MAX_PAGES = 1_000;
 /** A grant that names more unknown ops than this does not say what a device must know to pass its keys on. */
@@ -31,6 +31,8 @@ interface Search {
   /** Null at the end. */
   next: string | null;
   pages: number;
+  /** How many grants were asked for. Pages grow with that. */
+  grants: number;
   running?: Promise<void> | undefined;
 }
 
@@ -64,23 +66,25 @@ export class GrantReader {
   }
 
   /** Reads the next page of grants, from the newest to the oldest. Returns false if none since that time was left. */
-  async readPage(chat: ChatAddress, since: Time = 0): Promise<boolean> {
+  async readPage(chat: ChatAddress, { since = 0, limit }: { since?: Time; limit?: number } = {}): Promise<boolean> {
     const validFor = `${roundOf(this.session, this.session.store.tables.chat.at(chat.id).peek() ?? {})} ${this.secret}`;
-    if (this.searches.get(chat.id)?.validFor !== validFor) this.searches.set(chat.id, { validFor, next: '', pages: 0 });
+    if (this.searches.get(chat.id)?.validFor !== validFor)
+      this.searches.set(chat.id, { validFor, next: '', pages: 0, grants: 0 });
     const search = this.searches.get(chat.id)!;
     if (search.next === null || !this.secret || chat.peer === this.session.self) return false;
     if (since > (search.next ? timeOf(hlcOf(search.next)) : LATEST)) return false;
-    await (search.running ??= this.fetchPage(chat, search).finally(() => (search.running = undefined)));
+    limit ??= Math.min(MAX_PAGE, Math.max(MIN_PAGE, 2 * search.grants));
+    await (search.running ??= this.fetchPage(chat, search, limit).finally(() => (search.running = undefined)));
     return true;
   }
 
-  private async fetchPage(chat: ChatAddress, search: Search): Promise<void> {
-    const limit = search.next ? PAGE : FIRST_PAGE;
+  private async fetchPage(chat: ChatAddress, search: Search, limit: number): Promise<void> {
     const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: string | null }>(
       `${pathOf(chat)}/messages?to=${this.session.self}&limit=${limit}${search.next && `&after=${search.next}`}`,
     );
     require(Array.isArray(messages), 'a list of messages');
     await this.take(chat, messages.slice(0, limit));
+    search.grants += limit;
     search.next = isCursor(next) && ++search.pages < MAX_PAGES ? next : null;
   }
 

@@ -73,7 +73,7 @@ export class KeyAsker {
     const secretHash = hex(blake3(utf8(account.at('me').peek()?.secret ?? '')));
     const search = new KeySearch(previous, secretHash, roundOf(session, chat), session.env.now());
     let waiting = await this.waitingIn(chat);
-    while (await grants.readPage(chat, search.since(waiting))) {
+    while (await grants.readPage(chat, { since: search.since(waiting) })) {
       await ingest.openWaiting(chat.id);
       waiting = await this.waitingIn(chat);
     }
