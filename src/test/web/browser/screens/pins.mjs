@@ -22,8 +22,15 @@ const toWelcome = page => page.locator('.log .description').evaluate(one => one.
 
 const club = chat('Rowing club');
 
+const expirePins = page =>
+  page.evaluate(() => {
+    const { pins } = window.parley.opened.value;
+    pins.value = pins.value.map(pin => ({ ...pin, hasExpired: true }));
+  });
+
 export default [
   ['bar', '', steps(club, pinned('Who can tow', 'Plan for Saturday'))],
+  ['expired', '', steps(club, pinned('Who can tow'), expirePins, see('too old'))],
   ['menu', '', steps(club, pinned('It’s in the office'), messageMenu('It’s in the office'))],
   ['newcomer', '', steps(described(), club, pinned('far back'), toWelcome)],
   ['description', '', steps(described(`${ABOUT} ${'W'.repeat(60)}`), details('Rowing club'), see('We row'))],
