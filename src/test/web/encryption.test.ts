@@ -1,17 +1,18 @@
 /** The vectors that the Java client runs too, and the published ones of X-Wing and HPKE. */
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { ml_kem768_x25519 } from '@noble/post-quantum/hybrid.js';
 import { concat, hex, Malformed, unhex } from 'engine/base/bytes';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { keyId, newKey, parseKey, selfKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/protocol/e2ee/grant';
-import { publicKeyOf, sealBox, suite } from 'engine/protocol/e2ee/hpke';
+import { openBox, publicKeyOf, sealBox, suite } from 'engine/protocol/e2ee/hpke';
 import { idsInTurn } from 'engine/sync/e2ee/key-asker';
 import { encodeKeyRequest, parseKeyRequest } from 'engine/protocol/e2ee/key-request';
 import { isUsable, privateKeyOf } from 'engine/protocol/e2ee/keys';
 import { safetyNumber } from 'engine/protocol/e2ee/safety';
 import { isSealed, open, padded, parse, seal } from 'engine/protocol/e2ee/sealed';
+import { decapsulate, encapsulate } from 'engine/protocol/e2ee/x-wing';
 import type { Op } from 'engine/protocol/group';
 import { encodeIdentity, keyOf, nameOf, parseIdentity } from 'engine/protocol/identity';
 import { messageContent, messageId } from 'engine/protocol/records';
@@ -25,18 +26,50 @@ const address = (digits: string): string => `0x${digits}`;
 const contextOf = ({ chat, author }: any) => ({ chat, author: address(author) });
 const keyIn = ({ key }: any) => parseKey(unhex(key))!;
 
-test('X-Wing and HPKE agree with their published vectors', async () => {
-  const { x_wing: wing, hpke } = vectors('hpke');
-  assert.equal(hex(publicKeyOf(unhex(wing.sk))), wing.pk);
-  assert.equal(hex(ml_kem768_x25519.decapsulate(unhex(wing.ct), unhex(wing.sk))), wing.ss);
+const X25519_PROVIDERS: Record<string, (context: TestContext) => unknown> = {
+  WebCrypto: () => undefined,
+  'the library': ({ mock }) =>
+    mock.method(crypto.subtle, 'importKey', () => Promise.reject(new DOMException('', 'NotSupportedError'))),
+  'a WebCrypto that returns zeros': ({ mock }) =>
+    mock.method(crypto.subtle, 'deriveBits', async () => new ArrayBuffer(32)),
+};
 
-  const [own, options] = [await suite.DeserializePrivateKey(unhex(hpke.skRm), true), { info: unhex(hpke.info) }];
-  assert.equal(hex(publicKeyOf(unhex(hpke.skRm))), hpke.pkRm);
-  assert.equal(
-    hex(await suite.Open(own, unhex(hpke.enc), unhex(hpke.ct), { ...options, aad: unhex(hpke.aad) })),
-    hpke.pt,
-  );
+test('X25519 comes from WebCrypto if that has it', async ({ mock }) => {
+  const { x_wing: wing } = vectors('hpke');
+  mock.method(crypto.subtle, 'deriveBits', async () => new Uint8Array(32).fill(1).buffer);
+  assert.notEqual(hex(await decapsulate(unhex(wing.ct), unhex(wing.sk))), wing.ss);
 });
+
+for (const [provider, install] of Object.entries(X25519_PROVIDERS)) {
+  test(`points of low order are refused with ${provider}`, async context => {
+    install(context);
+    const { x_wing: wing } = vectors('hpke');
+    const [info, content] = [new Uint8Array(), new Uint8Array()];
+    const ofOrder8 = 'e0eb7a7c3b41b8ae1656e3faf19fc46ada098deb9c32b1fd866205165f49b800';
+    for (const point of ['00'.repeat(32), '01'.padEnd(64, '0'), `ec${'ff'.repeat(30)}7f`, ofOrder8]) {
+      const withPoint = (bytes: string) => unhex(bytes.slice(0, -64) + point);
+      await assert.rejects(sealBox({ publicKey: withPoint(wing.pk), info, content }));
+      await assert.rejects(decapsulate(withPoint(wing.ct), unhex(wing.sk)));
+      assert.equal(await openBox(unhex(wing.sk), info, concat(withPoint(wing.ct), new Uint8Array(16))), undefined);
+    }
+  });
+
+  test(`X-Wing and HPKE agree with their published vectors with ${provider}`, async context => {
+    install(context);
+    const { x_wing: wing, hpke } = vectors('hpke');
+    assert.equal(hex(publicKeyOf(unhex(wing.sk))), wing.pk);
+    assert.equal(hex(await decapsulate(unhex(wing.ct), unhex(wing.sk))), wing.ss);
+    const { cipherText, sharedSecret } = await encapsulate(unhex(wing.pk));
+    assert.deepEqual(ml_kem768_x25519.decapsulate(cipherText, unhex(wing.sk)), sharedSecret);
+
+    const [own, options] = [await suite.DeserializePrivateKey(unhex(hpke.skRm), true), { info: unhex(hpke.info) }];
+    assert.equal(hex(publicKeyOf(unhex(hpke.skRm))), hpke.pkRm);
+    assert.equal(
+      hex(await suite.Open(own, unhex(hpke.enc), unhex(hpke.ct), { ...options, aad: unhex(hpke.aad) })),
+      hpke.pt,
+    );
+  });
+}
 
 test('keys derive from the secret of a user', () => {
   for (const { secret, private_key, public_key, self_key } of examples.users) {

@@ -1,0 +1,84 @@
+/**
+ * The X-Wing KEM (draft-connolly-cfrg-xwing-kem). The library's own is synchronous, so it cannot use WebCrypto, which is
+ * several times faster. Each of the two algorithms falls back to the library: older browsers lack them, and pages over
+ * plain HTTP lack WebCrypto.
+ */
+import { x25519 } from '@noble/curves/ed25519.js';
+import { sha3_256, shake256 } from '@noble/hashes/sha3.js';
+import { randomBytes } from '@noble/hashes/utils.js';
+import { ml_kem768 } from '@noble/post-quantum/ml-kem.js';
+import { concat, unhex, utf8 } from '../../base/bytes';
+
+const LABEL = utf8('\\.//^\\');
+const X25519_BYTES = 32;
+const ML_KEM = 'ML-KEM-768';
+const ML_KEM_SEED_BYTES = 64;
+/** WebCrypto imports no raw private keys. This is the header of RFC 8410. */
+const PKCS8_PREFIX = unhex('302e020100300506032b656e04220420');
+
+/** The result of X25519 for one side. */
+interface Agreement {
+  readonly publicKey: Uint8Array;
+  readonly secret: Uint8Array;
+}
+
+async function agreeInWebCrypto(privateKey: Uint8Array, peer: Uint8Array): Promise<Agreement> {
+  const { subtle } = crypto;
+  const own = await subtle.importKey('pkcs8', concat(PKCS8_PREFIX, privateKey), 'X25519', false, ['deriveBits']);
+  const multiply = async (point: Uint8Array): Promise<Uint8Array> => {
+    const other = await subtle.importKey('raw', point.slice(), 'X25519', true, []);
+    return new Uint8Array(await subtle.deriveBits({ name: 'X25519', public: other }, own, 8 * X25519_BYTES));
+  };
+  const [publicKey, secret] = await Promise.all([multiply(x25519.GuBytes), multiply(peer)]);
+  return { publicKey, secret };
+}
+
+/** Throws if the peer's key has low order. */
+async function agree(privateKey: Uint8Array, peer: Uint8Array): Promise<Agreement> {
+  // Browsers differ in how they treat such keys, so only the library rejects one.
+  const native = await agreeInWebCrypto(privateKey, peer).catch(() => undefined);
+  if (native?.secret.some(byte => byte !== 0)) return native;
+  return { publicKey: x25519.getPublicKey(privateKey), secret: x25519.getSharedSecret(privateKey, peer) };
+}
+
+/** The part of "Modern Algorithms in the Web Cryptography API" that is used here. */
+interface SubtleKem {
+  importKey(format: string, key: Uint8Array, name: string, extractable: boolean, usages: string[]): Promise<CryptoKey>;
+  encapsulateBits(name: string, key: CryptoKey): Promise<{ sharedKey: ArrayBuffer; ciphertext: ArrayBuffer }>;
+  decapsulateBits(name: string, key: CryptoKey, ciphertext: Uint8Array): Promise<ArrayBuffer>;
+}
+
+async function encapsulateInWebCrypto(publicKey: Uint8Array) {
+  const subtle = crypto.subtle as unknown as SubtleKem;
+  const key = await subtle.importKey('raw-public', publicKey, ML_KEM, true, ['encapsulateBits']);
+  const { sharedKey, ciphertext } = await subtle.encapsulateBits(ML_KEM, key);
+  return { sharedSecret: new Uint8Array(sharedKey), cipherText: new Uint8Array(ciphertext) };
+}
+
+async function decapsulateInWebCrypto(cipherText: Uint8Array, seed: Uint8Array): Promise<Uint8Array> {
+  const subtle = crypto.subtle as unknown as SubtleKem;
+  const key = await subtle.importKey('raw-seed', seed, ML_KEM, false, ['decapsulateBits']);
+  return new Uint8Array(await subtle.decapsulateBits(ML_KEM, key, cipherText));
+}
+
+/** Splits a public key, a ciphertext or a seed into its parts for ML-KEM and for X25519. */
+const split = (bytes: Uint8Array) => [bytes.subarray(0, -X25519_BYTES), bytes.subarray(-X25519_BYTES)] as const;
+
+export async function encapsulate(publicKey: Uint8Array) {
+  const [pkM, pkX] = split(publicKey);
+  const { publicKey: ctX, secret: ssX } = await agree(randomBytes(X25519_BYTES), pkX);
+  const { cipherText: ctM, sharedSecret: ssM } = await encapsulateInWebCrypto(pkM).catch(() =>
+    ml_kem768.encapsulate(pkM),
+  );
+  return { sharedSecret: sha3_256(concat(ssM, ssX, ctX, pkX, LABEL)), cipherText: concat(ctM, ctX) };
+}
+
+export async function decapsulate(cipherText: Uint8Array, privateKey: Uint8Array): Promise<Uint8Array> {
+  const [ctM, ctX] = split(cipherText);
+  const [seedM, skX] = split(shake256(privateKey, { dkLen: ML_KEM_SEED_BYTES + X25519_BYTES }));
+  const { publicKey: pkX, secret: ssX } = await agree(skX, ctX);
+  const ssM = await decapsulateInWebCrypto(ctM, seedM).catch(() =>
+    ml_kem768.decapsulate(ctM, ml_kem768.keygen(seedM).secretKey),
+  );
+  return sha3_256(concat(ssM, ssX, ctX, pkX, LABEL));
+}

@@ -1,0 +1,21 @@
+// X-Wing on the browser's own algorithms. Node.js 20 has no ML-KEM.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { launch, open } from './browser.mjs';
+import { serveSample } from './sample-server.mjs';
+
+const vector = JSON.parse(readFileSync(new URL('../../resources/vectors/hpke.json', import.meta.url), 'utf8')).x_wing;
+
+test('X-Wing agrees with its published vector and with the library, and refuses a point of low order', async t => {
+  const [server, browser] = await Promise.all([serveSample('x-wing.ts'), launch()]);
+  t.after(() => browser.close().then(server.close));
+  const page = await open(browser, server.address, { expectedErrors: /404/, trace: false });
+  const call = (name, bytes) => page.evaluate(([method, ...args]) => window[method](...args), [name, bytes, vector.sk]);
+  const withZeroPoint = bytes => bytes.slice(0, -64) + '0'.repeat(64);
+
+  assert.equal(await call('decapsulate', vector.ct), vector.ss);
+  assert.equal(...(await call('encapsulate', vector.pk)));
+  await assert.rejects(call('decapsulate', withZeroPoint(vector.ct)));
+  await assert.rejects(call('encapsulate', withZeroPoint(vector.pk)));
+});
