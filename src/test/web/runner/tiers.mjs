@@ -11,6 +11,7 @@ const GATE = [
   'group',
   'group-log',
   'history-shrink',
+  'incremental',
   'invitations',
   'key-rules',
   'key-search',

@@ -60,8 +60,8 @@ export interface GroupState {
   readonly counting: ReadonlySet<string>;
   /** The ids of the ops that end a grant. A member's leave does so, although it is not among the ops that count. */
   readonly ends: ReadonlySet<string>;
-  /** The ids of the ops whose ancestors are all present. */
-  readonly complete: ReadonlySet<string>;
+  /** The depths of the ops whose ancestors are all present, by id. */
+  readonly complete: ReadonlyMap<string, number>;
 }
 
 /** The maximum number of ids in an op's `prev`. */

@@ -45,6 +45,8 @@ export function bannedJoins(state: GroupState, ops: readonly Op[]): Set<string> 
  * @param read see {@link readUntil}
  */
 export function withLoggedOps(id: ChatId, old: Group, ops: readonly Op[], now: Time, read: Time): Group {
+  // Dropping a flood of ops bypasses the log, and resets the cursor.
+  if (ops === old.ops && old.log && old.cursor) return old;
   const [before, after] = [resolved(old.ops), resolved(ops)];
   const log = old.log ?? (before && emptyLog(id, old.ops, 0));
   if (!log || !after) return { ...old, ops, log: log ?? (after && emptyLog(id, ops, now)) };

@@ -3,7 +3,7 @@ import { type ChatId, Refusal } from '../../model';
 import { keepValid } from '../base/pace';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { isSigned } from '../protocol/rules/hand-back';
-import { MAX_OPS, resolved, withoutFlood } from '../protocol/rules/resolve';
+import { MAX_OPS, mergeOps, resolved, withoutFlood } from '../protocol/rules/resolve';
 import { checkOp, require, signedOpOf, type WireOp } from '../protocol/wire';
 import type { Group } from '../store/documents';
 import { readUntil, withLoggedOps } from '../store/group-log';
@@ -26,8 +26,12 @@ const MAX_LISTING_NODES = 15;
 const hasSameListing = (one: Group, other: Group): boolean =>
   (['cursor', 'isCursorOld', 'withheld', 'heads'] as const).every(field => one[field] === other[field]);
 
-const hasSameIds = (ops: readonly Op[], others: readonly Op[]): boolean =>
-  ops.length === others.length && ops.every(({ op_id }, i) => op_id === others[i]!.op_id);
+const hasSameOps = (ops: readonly Op[], others: readonly Op[]): boolean =>
+  ops.length === others.length &&
+  ops.every(
+    ({ op_id, hlc }, i) =>
+      op_id === others[i]!.op_id && hlc === others[i]!.hlc && isSigned(ops[i]!) === isSigned(others[i]!),
+  );
 
 export class Groups {
   private readonly fetching = new Map<ChatId, Promise<Group>>();
@@ -165,12 +169,11 @@ export class Groups {
     const proven = (await keepValid(this.session.env, ops.filter(isNews), op => checkOp(op, chat))).map(signedOpOf);
     if (!group || proven.length > 0 || !hasSameListing(edit(group), group))
       group = await table.change(chat, (old = NOTHING) => {
-        const all = new Map([...old.ops, ...proven].map(op => [op.op_id, op]));
         // The list in memory is resolved already.
         const cached = table.at(chat).peek()?.ops;
-        const before = cached && hasSameIds(cached, old.ops) ? { ...old, ops: cached } : old;
+        const before = cached && hasSameOps(cached, old.ops) ? { ...old, ops: cached } : old;
         const read = readUntil(chats.at(chat).peek());
-        return edit(withLoggedOps(chat, before, [...all.values()], this.session.env.now(), read));
+        return edit(withLoggedOps(chat, before, mergeOps(before.ops, proven), this.session.env.now(), read));
       });
     await this.stored(chat);
     return group!;

@@ -16,6 +16,7 @@ final class KnownOps {
   private final Set<Hash> ids = ConcurrentHashMap.newKeySet();
   private final List<MemberOp> appended = new ArrayList<>();
   private History history;
+  private ResolvedOps lastResolved = ResolvedOps.NONE;
 
   /** Null if it is out of date. */
   private VerifiedGroup group;
@@ -28,6 +29,7 @@ final class KnownOps {
   KnownOps(VerifiedGroup group) {
     this(group.history());
     this.group = group;
+    lastResolved = group.resolved();
   }
 
   /** Takes no lock, so an event loop may call it. */
@@ -53,9 +55,14 @@ final class KnownOps {
     return history;
   }
 
+  synchronized ResolvedOps lastResolved() {
+    return lastResolved;
+  }
+
   synchronized VerifiedGroup group() {
     if (group == null) {
-      group = VerifiedGroup.of(history());
+      group = VerifiedGroup.of(history(), lastResolved);
+      lastResolved = group.resolved();
     }
     return group;
   }

@@ -30,17 +30,21 @@ import java.util.function.Predicate;
  *
  * @param state without the node of a listed group
  * @param history the ops that it was computed from
+ * @param resolved the basis for resolving later ops
  */
-record VerifiedGroup(GroupState state, History history) {
+record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
 
   private static final int MAX_VOID_JOINS = 1_000;
 
-  static VerifiedGroup of(History history) {
-    GroupState state = GroupState.of(history.ops()).forClients(history.ops());
+  static VerifiedGroup of(History history, ResolvedOps earlier) {
+    ResolvedOps resolved = earlier.update(history.ops());
+    GroupState state = resolved.state().forClients(history.ops());
     if (state.group() == null) {
       throw new UntrustedAnswerException("it lacks the op that created the group");
     }
-    return new VerifiedGroup(state, withoutVoidJoins(history, state));
+    History kept = withoutVoidJoins(history, state);
+    return new VerifiedGroup(
+        state, kept, kept.ops().size() == history.ops().size() ? resolved : ResolvedOps.NONE);
   }
 
   /**

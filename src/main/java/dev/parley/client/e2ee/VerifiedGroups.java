@@ -185,7 +185,8 @@ final class VerifiedGroups {
     VerifiedGroup group =
         before != null && before.ops.history().equals(history)
             ? before.ops.group()
-            : VerifiedGroup.of(history);
+            : VerifiedGroup.of(
+                history, before == null ? ResolvedOps.NONE : before.ops.lastResolved());
     if (before == null) {
       startLog(chat, known);
     }

@@ -32,11 +32,12 @@ class Bits {
 export class Graph {
   readonly ops: readonly Op[];
   readonly indexOf = new Map<string, number>();
+  readonly depths = new Map<string, number>();
   private readonly pasts: Bits[] = [];
   private checks = 0;
 
   constructor(all: readonly Op[]) {
-    this.ops = byAge(all);
+    this.ops = byAge(all, this.depths);
     this.ops.forEach((op, i) => {
       const past = new Bits(i);
       if (i > 0) past.add(0);
@@ -72,15 +73,14 @@ export class Graph {
   }
 }
 
-/** Sorts the ops whose ancestors are all present by depth, then by id. */
-function byAge(ops: readonly Op[]): Op[] {
+/** Sorts the ops whose ancestors are all present by depth, then by id. Fills `depths`. */
+function byAge(ops: readonly Op[], depths: Map<string, number>): Op[] {
   const waiting = new Map<string, Op[]>();
   for (const op of ops) {
     for (const id of op.prev ?? []) append(waiting, id, op);
   }
   const missing = new Map(ops.map(op => [op.op_id, op.prev?.length ?? 0]));
   const complete = ops.filter(({ op }) => op === 'create');
-  const depths = new Map<string, number>();
   for (const { op_id: id, prev = [] } of complete) {
     depths.set(id, Math.max(0, ...prev.map(named => depths.get(named)! + 1)));
     for (const next of waiting.get(id) ?? []) {

@@ -1,10 +1,8 @@
 /** Which ops count because the key of a link or of a node signed them. */
 import type { Address } from '../../../model';
-import { hex } from '../../base/bytes';
 import { append } from '../../base/lists';
 import type { Op } from '../group';
-import type { OpRole } from '../records';
-import { readTerms, Term } from '../terms';
+import { addressIn, hasFlag, Term } from '../terms';
 import { isAdd, type Powers } from './admins';
 import type { Graph } from './graph';
 
@@ -12,8 +10,6 @@ import type { Graph } from './graph';
 export interface LimitedAdd {
   /** The member who asked a node for the link, or else the add's author. */
   readonly maker: Address;
-  /** The role in which its key may add others. */
-  readonly permits: OpRole;
   /** The admins' ops that end it. */
   readonly ends: readonly number[];
 }
@@ -25,14 +21,22 @@ export interface Limited {
   readonly ops: ReadonlyMap<number, LimitedAdd>;
 }
 
+const isForNodes = (op: Op, isRoster: boolean): boolean =>
+  isRoster && isAdd(op, 'invitation') && hasFlag(op, Term.forNodes);
+
+/** Returns the member for whom a node has signed a link. */
+export const inviterOf = (op: Op, isRoster: boolean): Address | undefined =>
+  isRoster && isAdd(op, 'invitation') ? addressIn(op, Term.inviter) : undefined;
+
+/** Whether the add of a link or a node lets its key sign an op. */
+export function permits(add: Op, op: Op, isRoster: boolean): boolean {
+  const role = add.role === 'node' ? 'invitation' : isForNodes(add, isRoster) ? 'node' : 'member';
+  return add.target === op.author && op.target !== op.author && isAdd(op, role) && !isForNodes(op, isRoster);
+}
+
 /** A limited op rests only on the admins' ops and on the one older op that it names, so one pass is enough. */
 export function countLimitedOps(graph: Graph, powers: Powers): Limited {
   const isRoster = graph.ops[0]!.kind === 'network';
-  const term = (op: Op, type: number, length: number): Uint8Array | undefined => {
-    const value = isRoster ? readTerms(op.terms).get(type) : undefined;
-    return value?.length === length ? value : undefined;
-  };
-  const isForNodes = (op: Op): boolean => isAdd(op, 'invitation') && term(op, Term.forNodes, 0) !== undefined;
 
   const possibleEnds = new Map<Address, number[]>();
   graph.ops.forEach((op, i) => {
@@ -43,15 +47,15 @@ export function countLimitedOps(graph: Graph, powers: Powers): Limited {
     const endsOf = (key: Address, isEnd: (op: Op) => boolean): number[] =>
       (possibleEnds.get(key) ?? []).filter(i => graph.isAfter(i, index) && isEnd(graph.ops[i]!));
     const removals = endsOf(add.target, ({ op, role }) => op === 'remove' && role === add.role);
-    if (add.role === 'node') return { maker: add.author, permits: 'invitation', ends: removals };
-    const asker = term(add, Term.inviter, 20);
-    const maker = asker ? `0x${hex(asker)}` : add.author;
+    if (add.role === 'node') return { maker: add.author, ends: removals };
+    const asker = inviterOf(add, isRoster);
+    const maker = asker ?? add.author;
     const ends = [
       ...removals,
       ...endsOf(add.author, ({ role }) => role !== 'invitation'),
       ...(asker ? endsOf(maker, ({ op, role }) => op === 'remove' && role !== 'invitation') : []),
     ];
-    return { maker, permits: isForNodes(add) ? 'node' : 'member', ends };
+    return { maker, ends };
   }
 
   const adds = new Map<number, LimitedAdd>();
@@ -60,8 +64,7 @@ export function countLimitedOps(graph: Graph, powers: Powers): Limited {
     if (powers[i] === undefined) {
       const named = op.prev?.length === 1 ? graph.named(op)[0]! : -1;
       const add = adds.get(named);
-      if (!add || graph.ops[named]!.target !== op.author || op.target === op.author) return;
-      if (!isAdd(op, add.permits) || isForNodes(op) || !add.ends.every(end => graph.isAfter(end, i))) return;
+      if (!add || !permits(graph.ops[named]!, op, isRoster) || !add.ends.every(end => graph.isAfter(end, i))) return;
       ops.set(i, add);
     }
     if (isAdd(op, 'invitation') || (isRoster && isAdd(op, 'node'))) adds.set(i, describe(op, i));

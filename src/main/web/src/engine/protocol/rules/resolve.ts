@@ -9,10 +9,13 @@ import { hasFlag, historyIn, Term } from '../terms';
 import { countAdminOps, isAdd, type Powers } from './admins';
 import { findBans } from './bans';
 import { Graph, TooComplex } from './graph';
+import { applyOp } from './incremental';
 import { countLimitedOps, type Limited } from './limited';
 
 /** Resolving more ops would block the page for seconds. */
 export const MAX_OPS = 20_000;
+/** More new ops than this are resolved together with all others. */
+const MAX_APPENDED = 4;
 
 /** Resolves the ops of one group; undefined if the create op is missing, or if that would take too long. */
 export function resolve(ops: readonly Op[]): GroupState | undefined {
@@ -34,13 +37,6 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   const counting = [...ops.keys()].filter(i => powers[i] !== undefined || limited.ops.has(i));
   const listed = ops[0]!.kind !== 'network' && hasFlag(ops[0]!, Term.listed);
   const node = listed ? ops[0]!.author : undefined;
-  const grants = grantsOf(graph, all, counting, powers, limited).map(grant =>
-    grant.addedBy === node ? { ...grant, addedBy: grant.user } : grant,
-  );
-  const memberships = grants.filter((grant): grant is Membership => !isLimited(grant.role) && grant.user !== node);
-  const byUser = new Map<Address, Membership[]>();
-  memberships.forEach(one => append(byUser, one.user, one));
-  const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
   const covered = graph.pastOf(byAdmins);
   // The node of a listed group manages its members, but changes none of its settings.
   const settings = byAdmins.map(i => ops[i]!).filter(({ op, author }) => op === 'create' || author !== node);
@@ -61,14 +57,21 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
       .filter(i => !covered.has(i))
       .map(i => ops[i]!.op_id)
       .sort(),
-    grants,
-    memberships,
-    byUser,
-    admins: [...new Set(admins.map(({ user }) => user))],
+    ...indexGrants(grantsOf(graph, all, counting, powers, limited), node),
     counting: new Set(counting.map(i => ops[i]!.op_id)),
-    ends: new Set(grants.flatMap(({ endedBy }) => endedBy?.op_id ?? [])),
-    complete: new Set(graph.indexOf.keys()),
+    complete: graph.depths,
   };
+}
+
+/** @param node the creator of a listed group */
+function indexGrants(all: readonly Grant[], node: Address | undefined) {
+  const grants = all.map(grant => (grant.addedBy === node ? { ...grant, addedBy: grant.user } : grant));
+  const memberships = grants.filter((grant): grant is Membership => !isLimited(grant.role) && grant.user !== node);
+  const byUser = new Map<Address, Membership[]>();
+  memberships.forEach(one => append(byUser, one.user, one));
+  const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
+  const ends = new Set(grants.flatMap(({ endedBy }) => endedBy?.op_id ?? []));
+  return { grants, memberships, byUser, admins: [...new Set(admins.map(({ user }) => user))], ends };
 }
 
 const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
@@ -161,4 +164,22 @@ const states = new WeakMap<readonly Op[], GroupState | undefined>();
 export function resolved(ops: readonly Op[]): GroupState | undefined {
   if (!states.has(ops)) states.set(ops, resolve(ops));
   return states.get(ops);
+}
+
+/** Adds ops to a list, or replaces those with the same ids. Where it can, it derives the new state from the old one. */
+export function mergeOps(old: readonly Op[], news: readonly Op[]): readonly Op[] {
+  if (news.length === 0) return old;
+  const ops = [...new Map([...old, ...news].map(op => [op.op_id, op])).values()];
+  if (ops.length !== old.length + news.length || news.length > MAX_APPENDED || ops.length > MAX_OPS) return ops;
+  let state = states.get(old);
+  for (let i = old.length; state && i < ops.length; i++) {
+    const delta = applyOp(state, ops.slice(0, i), ops[i]!);
+    state = delta && {
+      ...state,
+      ...delta,
+      ...indexGrants(delta.grants, state.listed ? state.create.author : undefined),
+    };
+  }
+  if (state) states.set(ops, state);
+  return ops;
 }

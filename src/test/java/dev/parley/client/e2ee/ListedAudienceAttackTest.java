@@ -106,7 +106,7 @@ class ListedAudienceAttackTest {
 
   @Test
   void the_node_may_not_write() {
-    VerifiedGroup verified = VerifiedGroup.of(new History(group, List.of(), ""));
+    VerifiedGroup verified = VerifiedGroup.of(new History(group, List.of(), ""), ResolvedOps.NONE);
 
     assertThat(verified.allows(ChatKind.GROUP, ben, 1)).isTrue();
     assertThat(verified.allows(ChatKind.GROUP, node.address(), 1)).isFalse();
