@@ -38,7 +38,7 @@ export class TestEnvironment implements Environment {
   };
 
   /** The engine then seals on its own thread. */
-  sealInWorker = async (): Promise<undefined> => undefined;
+  sealInWorker = (): never[] => [];
 
   /** Throws outside of any promise, so that the test file fails at once and no `catch` can hide the error. */
   report = (error: unknown): void => {

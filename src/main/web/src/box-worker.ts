@@ -2,6 +2,10 @@
 import type { BoxToSeal } from './engine/base/environment';
 import { sealBox } from './engine/protocol/e2ee/hpke';
 
-addEventListener('message', ({ data }: MessageEvent<readonly BoxToSeal[]>) => {
-  Promise.all(data.map(sealBox)).then(boxes => postMessage(boxes), reportError);
+async function sealAll(batches: readonly BoxToSeal[][]): Promise<void> {
+  for (const batch of batches) postMessage(await Promise.all(batch.map(sealBox)));
+}
+
+addEventListener('message', ({ data }: MessageEvent<readonly BoxToSeal[][]>) => {
+  sealAll(data).catch(reportError);
 });

@@ -585,7 +585,7 @@ export interface Chat {
   readonly refused: ReadonlySignal<RefusedChange | undefined>;
   dismissRefused(): void;
 
-  /** Tells the others that the user is typing. Call it for each keystroke. */
+  /** Tells the others that the user is typing, and prepares the send. Call it for each keystroke. */
   typed(): void;
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
   /** Marks all messages up to this row as read. A request gets no read receipt before `people.accept`. */

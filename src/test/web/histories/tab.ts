@@ -202,7 +202,7 @@ export class Tab extends App {
         return () => cancel();
       },
       random,
-      sealInWorker: async () => undefined,
+      sealInWorker: () => [],
       report: error => this.isDead || device.world.errors.push({ device, error }),
     };
   }

@@ -242,7 +242,8 @@ export class User {
   private async run(): Promise<void> {
     const { tabs } = this.session.store;
     const end = this.end.signal;
-    tabs.subscribe(({ status, ask, check, connect }) => {
+    tabs.subscribe(({ status, ask, check, connect, prepare }) => {
+      if (prepare && this.leads) this.prepareSend(prepare);
       if (connect && this.leads) this.reconnect();
       if (check && this.leads) this.checkKeys();
       if (status && !this.leads) this.status.value = status;
@@ -290,6 +291,14 @@ export class User {
   reconnect(): void {
     if (this.leads) this.sync.admitted();
     else this.session.store.tabs.broadcast({ connect: true });
+  }
+
+  /** Gets the key and the conditions ready for a text that the user is typing. Only the leader sends. */
+  prepareSend(id: ChatId): void {
+    const { background, store } = this.session;
+    const chat = store.tables.chat.at(id).peek();
+    if (!this.leads) store.tabs.broadcast({ prepare: id });
+    else if (chat) background(this.outbox.prepare(chat).then(() => this.audiences.prepare(chat)));
   }
 
   /** Compares the keys of this device with those announced, after the user has changed them. */

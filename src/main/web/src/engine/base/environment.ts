@@ -24,8 +24,8 @@ export interface Environment {
   readonly after: (ms: number, run: () => void) => Cancel;
   readonly every: (ms: number, run: () => void) => Cancel;
   readonly random: Random;
-  /** Seals boxes on another thread; undefined if that is not possible. */
-  readonly sealInWorker: (jobs: readonly BoxToSeal[]) => Promise<Uint8Array[] | undefined>;
+  /** Seals batches of boxes on another thread, in order. A batch has no result if that is not possible. */
+  readonly sealInWorker: (batches: readonly (readonly BoxToSeal[])[]) => Promise<Uint8Array[] | undefined>[];
   /** Takes an error that is a defect. `errors.ts` says which ones are. */
   readonly report: (error: unknown) => void;
 }

@@ -18,17 +18,19 @@ export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Envir
     return () => clearInterval(timer);
   },
   random: randomBytes,
-  sealInWorker(jobs) {
+  sealInWorker(batches) {
     const worker = new Worker(scriptUrl('boxes'));
-    return new Promise<Uint8Array[] | undefined>(resolve => {
-      worker.onmessage = ({ data }) => resolve(data);
-      worker.onerror = event => {
-        // The script may be missing after an update of the node. Any other error happens again on the page.
-        event.preventDefault();
-        resolve(undefined);
-      };
-      worker.postMessage(jobs);
-    }).finally(() => worker.terminate());
+    const waiting: ((boxes?: Uint8Array[]) => void)[] = [];
+    const results = batches.map(() => new Promise<Uint8Array[] | undefined>(resolve => waiting.push(resolve)));
+    worker.onmessage = ({ data }) => waiting.shift()?.(data);
+    worker.onerror = event => {
+      // The script may be missing after an update of the node. Any other error happens again on the page.
+      event.preventDefault();
+      waiting.splice(0).forEach(resolve => resolve());
+    };
+    worker.postMessage(batches);
+    void Promise.all(results).then(() => worker.terminate());
+    return results;
   },
   report(error) {
     console.error('Unexpected error:', error);

@@ -54,6 +54,8 @@ export type WriteNotice = {
   readonly check: true;
   /** Asks the leader tab to connect at once. */
   readonly connect: true;
+  /** Tells the leader tab that the user is typing in a chat. */
+  readonly prepare: ChatId;
   /** A write has failed because the browser's storage is full. */
   readonly full: true;
   /** A verified signal that somebody is typing. */

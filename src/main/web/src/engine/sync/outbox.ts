@@ -102,6 +102,13 @@ export class Outbox {
     end.addEventListener('abort', stop);
   }
 
+  /** Makes the key for a text that the user is typing. */
+  async prepare(chat: Chat): Promise<void> {
+    // Grants reveal that the user types, and the first one in a dialog would create that dialog for the other user.
+    if (!chat.accepted || !this.chats.tellsReads || !(chat.peer ? chat.last : chat.role)) return;
+    if (!this.session.api.isClockWrong) await this.sealer.prepare(chat, this.sharingOf(chat, { type: TEXT }, []));
+  }
+
   /** Sends the messages of a chat in the order in which they were written. Returns when to try again. */
   private async sendAll(chat: ChatId): Promise<number | undefined> {
     const { env } = this.session;
@@ -297,12 +304,12 @@ export class Outbox {
   }
 
   /** The timer of a text in seconds; else 0. A text that was written to disappear does so, even if the timer is off now. */
-  private timerFor(chat: Chat, { type, timer }: Outgoing, audience: Snapshot): number {
+  private timerFor(chat: Chat, { type, timer }: Pick<Outgoing, 'type' | 'timer'>, audience: Snapshot): number {
     return type === TEXT ? timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
   }
 
   /** Later members may read what is written while the history is on: the texts that stay, and their changes. */
-  private sharingOf(chat: Chat, outgoing: Outgoing, targets: readonly Message[]): Sharing {
+  private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'type' | 'timer'>, targets: readonly Message[]): Sharing {
     if (outgoing.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
     // Whoever may read a text must learn of its delete, even if the history is off now.
     return ({ history }) => (history || outgoing.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person, Time } from '../../model';
 import { equal, Malformed, unbase64 } from '../base/bytes';
 import { Cache } from '../base/cache';
+import { chunks } from '../base/lists';
 import { keepValid } from '../base/pace';
 import { computedFor } from '../base/signals';
 import { DAY } from '../base/time';
@@ -233,8 +234,13 @@ export class People {
     );
   }
 
-  /** Returns whether all identities were valid. */
-  private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
+  /** Fetches the newest identities in one round trip, and stores only those that have changed and are valid. */
+  async refresh(addresses: readonly Address[]): Promise<void> {
+    await Promise.all(chunks(addresses, BATCH).map(async batch => this.learnAll(await this.fetchNewer(batch), true)));
+  }
+
+  /** Returns, unverified, the identities that differ from those on this device. */
+  private async fetchNewer(addresses: readonly Address[]): Promise<WireIdentity[]> {
     const { person } = this.session.store.tables;
     const asked = addresses.map(address => person.at(address).peek() ?? { ...UNKNOWN, address });
     const body = {
@@ -245,7 +251,13 @@ export class People {
     };
     const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
-    const served = new Map(all.map(identity => [identity.address, identity]));
+    return all;
+  }
+
+  /** Returns whether all identities were valid. */
+  private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
+    const { person } = this.session.store.tables;
+    const served = new Map((await this.fetchNewer(addresses)).map(identity => [identity.address, identity]));
     const valid = await keepValid(this.session.env, addresses, address => {
       const identity = served.get(address);
       if (identity) checkIdentity(identity, this.session.env.now());

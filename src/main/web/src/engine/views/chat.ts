@@ -54,7 +54,6 @@ import { idOf } from '../store/messages/stored';
 import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
 import type { Written } from '../store/store';
-import type { Audiences } from '../sync/e2ee/audiences';
 import { type Chats, withReadings } from '../sync/chats';
 import type { History } from '../sync/history';
 import { floorOf, isComplete, withShown } from '../sync/history-state';
@@ -89,7 +88,7 @@ export interface Parts {
   readonly actions: () => Promise<MessageActions>;
   readonly status: ReadonlySignal<Status>;
   readonly typing: Typing;
-  readonly audiences: Audiences;
+  readonly prepareSend: () => void;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
   readonly finder: Search;
@@ -607,10 +606,10 @@ export class ChatView implements Chat {
   }
 
   typed(): void {
-    const { session, status, typing, audiences } = this.parts;
+    const { status, typing, prepareSend } = this.parts;
     if (status.peek().state !== 'live') return;
     typing.send(this.id);
-    session.background(audiences.prepare(session.store.tables.chat.at(this.id).peek()!));
+    prepareSend();
   }
 
   /** Keystrokes share a write that has not begun. With one write for each, a message would wait behind all of them. */

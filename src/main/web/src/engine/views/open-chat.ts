@@ -1,5 +1,4 @@
 /** The one chat that is open in this tab. */
-import type { Audiences } from '../sync/e2ee/audiences';
 import type { History } from '../sync/history';
 import { type ReadonlySignal, signal, type Signal } from '@preact/signals';
 import type { ChatId } from '../../model';
@@ -18,7 +17,7 @@ interface OpenChatParts extends SearchParts, Omit<MessageParts, 'contents'> {
   readonly history: History;
   readonly status: ReadonlySignal<Status>;
   readonly typing: Typing;
-  readonly audiences: Audiences;
+  readonly prepareSend: (chat: ChatId) => void;
   readonly isAccepted: (chat: ChatId) => boolean;
 }
 
@@ -66,7 +65,7 @@ export class OpenChat {
     const { session, people, chats, history, messages, contents, files, status, typing, conversations } = this.parts;
     return {
       ...{ session, people, chats, history, messages, contents, files, status, typing, group },
-      audiences: this.parts.audiences,
+      prepareSend: () => this.parts.prepareSend(id),
       conversation: conversations.at(id),
       finder: new Search(() => this.parts, id),
       actions: async () => new (await import('../features/actions/messages')).MessageActions(this.parts, id),

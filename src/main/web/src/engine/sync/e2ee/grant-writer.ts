@@ -4,27 +4,29 @@ import { concat } from '../../base/bytes';
 import { type BoxToSeal, sleep } from '../../base/environment';
 import { chunks } from '../../base/lists';
 import { pacer } from '../../base/pace';
+import { Queue } from '../../base/queue';
 import { GRANT } from '../../protocol/content';
 import type { ChatKey } from '../../protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, MAX_SEEN } from '../../protocol/e2ee/grant';
 import { sealBox } from '../../protocol/e2ee/hpke';
 import { MAX_NAMED } from '../../protocol/records';
 import type { ChatAddress } from '../../store/documents';
-import { ApiError } from '../node/api';
+import { ApiError, Unreachable } from '../node/api';
 import { postUnshown } from '../post';
 import type { Session } from '../session';
 import { type Audiences, isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
 
 /** For fewer boxes, starting a worker takes longer than sealing them. */
 const MIN_BOXES_FOR_WORKER = 16;
-/** A browser opens six connections to a node, and the event stream needs one. */
-const PARALLEL_GRANTS = 4;
+/** The batch size after a failure. On a slow link, all grants together can exceed the timeout of a request. */
+const SMALL_BATCH = 4;
 /** A longer wait for the node's rate limit is left to the outbox, which tells the user. */
 const MAX_PAUSE_MS = 10_000;
 
 interface Unposted {
   readonly to: readonly Address[];
-  readonly control: Uint8Array;
+  /** Resolves when the grant's boxes are sealed. */
+  readonly control: Promise<Uint8Array>;
 }
 
 export class GrantWriter {
@@ -34,7 +36,8 @@ export class GrantWriter {
   ) {}
 
   /**
-   * Grants keys to those of the readers who have a public key, and returns the id of the last grant.
+   * Grants keys to those of the readers who have a public key, and returns the id of the last grant. Each grant is
+   * posted as soon as it is sealed.
    * @param readers in ascending order
    * @param isStillRight whether the rest may be posted after the audience has changed; else it fails with `moved_on`
    */
@@ -47,8 +50,8 @@ export class GrantWriter {
   ): Promise<MessageId | undefined> {
     let left = await this.seal(chat, keys, readers, audience.removals.slice(0, MAX_SEEN));
     let last: MessageId | undefined;
-    for (let refusals = 0; left.length > 0;) {
-      const batch = left.slice(0, PARALLEL_GRANTS);
+    for (let refusals = 0, size = left.length; left.length > 0;) {
+      const batch = left.slice(0, size);
       const results = await Promise.allSettled(batch.map(grant => this.post(chat, grant, audience)));
       const posted = results.flatMap(result => (result.status === 'fulfilled' ? result.value : []));
       const failure: unknown = results.find(result => result.status === 'rejected')?.reason;
@@ -56,6 +59,13 @@ export class GrantWriter {
       last = posted.at(-1) ?? last;
       refusals = posted.length > 0 ? 0 : refusals + 1;
       if (!failure) continue;
+      if (
+        batch.length > SMALL_BATCH &&
+        (failure instanceof Unreachable || (failure instanceof ApiError && !isMovedOn(failure)))
+      ) {
+        size = SMALL_BATCH;
+        continue;
+      }
       // Giving up would waste the grants so far, so it goes on after the refusals that pass.
       if (!(failure instanceof ApiError) || refusals >= MAX_REFUSALS) throw failure;
       const isShortPause = failure.code === 'rate_limited' && failure.retryAfterMs <= MAX_PAUSE_MS;
@@ -71,7 +81,8 @@ export class GrantWriter {
   }
 
   private async post(chat: ChatAddress, grant: Unposted, { conditions }: Snapshot): Promise<MessageId> {
-    return (await postUnshown(this.session, chat, { msg_type: GRANT, text: '', ...grant }, { conditions })).msg_id;
+    const fields = { msg_type: GRANT, text: '', to: grant.to, control: await grant.control };
+    return (await postUnshown(this.session, chat, fields, { conditions })).msg_id;
   }
 
   private async seal(
@@ -90,18 +101,18 @@ export class GrantWriter {
         jobs.set(reader, { publicKey, info: grantInfo({ chat: id, author: self }, reader, seen), content });
       await pause();
     }
-    const boxes = chunks(await this.sealAll([...jobs.values()]), MAX_NAMED);
+    const batches = chunks([...jobs.values()], MAX_NAMED);
+    const fromWorker = jobs.size >= MIN_BOXES_FOR_WORKER ? env.sealInWorker(batches) : [];
+    const queue = new Queue();
     return chunks([...jobs.keys()], MAX_NAMED).map((to, i) => ({
       to,
-      control: encodeGrant({ seen, boxes: boxes[i]! }),
+      control: queue.run(async () =>
+        encodeGrant({ seen, boxes: (await fromWorker[i]) ?? (await this.sealHere(batches[i]!, pause)) }),
+      ),
     }));
   }
 
-  private async sealAll(jobs: readonly BoxToSeal[]): Promise<Uint8Array[]> {
-    const { env } = this.session;
-    const fromWorker = jobs.length >= MIN_BOXES_FOR_WORKER && (await env.sealInWorker(jobs));
-    if (fromWorker) return fromWorker;
-    const pause = pacer(env);
+  private async sealHere(jobs: readonly BoxToSeal[], pause: () => Promise<void>): Promise<Uint8Array[]> {
     const boxes: Uint8Array[] = [];
     for (const job of jobs) {
       boxes.push(await sealBox(job));

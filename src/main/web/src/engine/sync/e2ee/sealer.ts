@@ -1,8 +1,9 @@
 /** Finds the chat key for the user's next message, or makes one. */
-import { Refusal } from '../../../model';
+import { type Address, type ChatId, Refusal } from '../../../model';
 import { Malformed } from '../../base/bytes';
+import { MINUTE } from '../../base/time';
 import type { History } from '../history';
-import type { ApiError } from '../node/api';
+import { ApiError } from '../node/api';
 import type { People } from '../people';
 import type { Session } from '../session';
 import type { ChatAddress, Conditions } from '../../store/documents';
@@ -13,6 +14,19 @@ import type { GrantWriter } from './grant-writer';
 import { chooseKey, fits, type HeldKey, mayWriteWith, type Writer } from '../../protocol/e2ee/key-rules';
 import { type KeyStore, storedKey } from './key-store';
 import { announcedSecret } from './own-key';
+
+/** While the user types, the chat's key is checked at most this often. */
+const CHECK_EVERY_MS = 3_000;
+/** The least time after a prepared key that the user has not written with. Each join may outdate that key. */
+const PREPARE_EVERY_MS = MINUTE;
+
+/** What typing has caused in a chat since the user's last message there. */
+interface Preparation {
+  /** On the monotonic clock. */
+  readonly pausedUntil: number;
+  /** The state for which a key was last prepared. */
+  readonly state?: string | undefined;
+}
 
 /** Whether a message is one that later members may read. */
 export type Sharing = (audience: Snapshot) => boolean;
@@ -30,7 +44,14 @@ const choiceOf = (key: HeldKey, audience: Snapshot): Choice => ({
   conditions: { ...audience.conditions, record: key.grant },
 });
 
+const stateFor = (audience: Snapshot, shared: boolean): string | undefined =>
+  audience.states[shared ? 'shared' : 'unshared'];
+
 export class Sealer {
+  /** The keys that are being made, by chat and by whether they are shared. */
+  private readonly inFlight = new Map<string, Promise<void>>();
+  private readonly preparations = new Map<ChatId, Preparation>();
+
   constructor(
     private readonly session: Session,
     private readonly people: People,
@@ -44,9 +65,54 @@ export class Sealer {
   async choose(chat: ChatAddress, isShared: Sharing): Promise<Choice> {
     const known = await this.find(chat, isShared);
     if (known) return known;
-    // Somebody else may have just made a key.
-    await Promise.all([this.audiences.refresh(chat), this.history.fetchNewest(chat.id)]);
-    return (await this.find(chat, isShared)) ?? this.make(chat, isShared);
+    await this.provide(chat, isShared);
+    const provided = await this.find(chat, isShared);
+    // A dishonest node would accept the outdated key.
+    if (!provided) throw new ApiError(409, 'moved_on', 'the readers changed while the key was made', 0, undefined, []);
+    return provided;
+  }
+
+  /** Does now what the user's next message would have to wait for. It may be called for each keystroke. */
+  async prepare(chat: ChatAddress, isShared: Sharing): Promise<void> {
+    const now = this.session.env.monotonic();
+    const last = this.preparations.get(chat.id);
+    if (last && now < last.pausedUntil) return;
+    this.preparations.set(chat.id, { ...last, pausedUntil: now + CHECK_EVERY_MS });
+    const audience = await this.audiences.of(chat);
+    const state = stateFor(audience, isShared(audience));
+    if (
+      !state ||
+      state === last?.state ||
+      !audience.readers.has(chat.peer ?? this.session.self) ||
+      (await this.find(chat, isShared))
+    )
+      return;
+    this.preparations.set(chat.id, { state, pausedUntil: now + PREPARE_EVERY_MS });
+    await this.provide(chat, isShared);
+  }
+
+  /** Gets a current key, or joins the call that is doing so. */
+  private async provide(chat: ChatAddress, isShared: Sharing): Promise<void> {
+    const audience = await this.audienceOf(chat);
+    const id = `${chat.id} ${isShared(audience)}`;
+    if (!this.inFlight.has(id))
+      this.inFlight.set(
+        id,
+        this.fetchOrMake(chat, audience, isShared).finally(() => this.inFlight.delete(id)),
+      );
+    await this.inFlight.get(id);
+  }
+
+  private async fetchOrMake(chat: ChatAddress, { readers }: Snapshot, isShared: Sharing): Promise<void> {
+    await Promise.all([
+      this.audiences.refresh(chat),
+      // Somebody else may have just made a key.
+      this.history.fetchNewest(chat.id),
+      !chat.peer && this.fetchIdentities([...readers]),
+    ]);
+    if (await this.find(chat, isShared)) return;
+    await this.fetchIdentities([...(await this.audienceOf(chat)).readers].filter(one => !readers.has(one)));
+    await this.make(chat, isShared);
   }
 
   /** The choice of a certain key, if it may still be written with. */
@@ -105,34 +171,30 @@ export class Sealer {
     return key && choiceOf(key, audience);
   }
 
-  private async make(chat: ChatAddress, isShared: Sharing): Promise<Choice> {
+  private async make(chat: ChatAddress, isShared: Sharing): Promise<void> {
     const { env, self } = this.session;
-    if (!chat.peer) await this.fetchIdentities(await this.audienceOf(chat));
-    let audience = await this.audienceOf(chat);
+    const audience = await this.audienceOf(chat);
     const shared = isShared(audience);
-    const state = shared ? audience.states.shared! : audience.states.unshared!;
-    const key = newKey(state, (await this.writer()).now, shared, env.random(32));
+    const key = newKey(stateFor(audience, shared)!, (await this.writer()).now, shared, env.random(32));
     const stored = storedKey(key, chat.id, env.now());
     await this.keys.add(chat.id, [stored]);
-    const grant = await this.grants.grant(chat, [key], [...audience.readers], audience, later => {
-      audience = later;
-      return fits(key, later) && isShared(later) === shared;
-    });
+    const isCurrent = (later: Snapshot): boolean => fits(key, later) && isShared(later) === shared;
+    const grant = await this.grants.grant(chat, [key], [...audience.readers], audience, isCurrent);
     // A flood of grants may have displaced it meanwhile.
     await this.keys.add(chat.id, [{ ...stored, writers: [self] }]);
     await this.keys.change(chat.id, stored.id, old => ({ ...old, grant }));
-    return choiceOf((await this.keys.of(chat.id)).get(stored.id)!, audience);
   }
 
   /** A reader whose identity is invalid counts as one without a public key. */
-  private async fetchIdentities({ readers }: Snapshot): Promise<void> {
-    await this.people.askAll([...readers], 0).catch(e => {
+  private async fetchIdentities(readers: readonly Address[]): Promise<void> {
+    await this.people.refresh(readers).catch(e => {
       if (!(e instanceof Malformed)) throw e;
     });
   }
 
   /** Notes that the user writes with a key. */
   async use(chat: ChatAddress, { key, audience }: Choice): Promise<void> {
+    this.preparations.delete(chat.id);
     await this.keys.noteUses(chat.id, [{ key, author: this.session.self, ts: this.session.env.now() }]);
     await this.keys.noteReaders(chat.id, [key], audience);
   }
