@@ -18,6 +18,7 @@ import { idle, until } from './wait.mjs';
 const [GROUPS, DIALOGS] = [5, 25];
 const [NODE, EVENTS, NETWORK, LIST] = [/^GET \/node$/, /^GET \/events/, /^GET \/network$/, /^GET \/conversations/];
 const [OPS, GRANTS, SUCCESSORS] = [/^GET .*\/ops\?/, /^GET .*\/messages\?to=/, /^GET \/network\/successors/];
+const [NEWEST, IDENTITIES, POST] = [/^GET .*\/messages\?limit/, /^POST \/identities/, /^POST \/groups.*\/messages$/];
 const times = (count: number, request: RegExp): RegExp[] => Array(count).fill(request);
 
 const [node] = await privateNetwork(new Node('club'));
@@ -184,18 +185,34 @@ test('a chat that is open during a long absence goes on at its first unread text
   );
 });
 
-test('a newcomer can write 5 round trips after "Join"', async () => {
+test('a text under a new key takes 3 round trips, even if it is sent at once', async () => {
+  const chat = await openGroup(ada, group);
+  await idle(ada);
+  hold();
+
+  chat.typed();
+  const sent = say(chat, 'Welcome to the regatta');
+  await roundTrip(OPS, OPS, SUCCESSORS, NEWEST, IDENTITIES);
+  await roundTrip(POST, POST);
+  await roundTrip(POST);
+
+  await sent;
+});
+
+test('a newcomer can write 4 round trips after "Join", and is live after 5', async () => {
   const nora = await firstScreen();
+  await nora.joining.look(codeOf({ url: link }));
   await idle(ada);
   await closeTabs(ada);
   hold();
 
   const joined = nora.joining.join(codeOf({ url: link }), 'Nora');
-  await roundTrip(NODE);
-  await roundTrip(/^GET \/invitation/);
+  await roundTrip(NODE, /^GET \/invitation/);
   await roundTrip(/^POST \/join/);
   await roundTrip(NODE, NODE);
-  await roundTrip(NETWORK, NETWORK, OPS);
-
+  await roundTrip(NETWORK, NETWORK, OPS, EVENTS, /^GET \/identity\//);
   assert.equal(await joined, group);
+
+  await roundTrip(NETWORK, /^PUT \/identity/);
+  await until(() => nora.connection.value.state === 'live', 'the connection');
 });

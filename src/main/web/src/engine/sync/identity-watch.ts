@@ -24,6 +24,11 @@ export class IdentityWatch {
     this.session.background(this.checked());
   }
 
+  /** Like `checked`; undefined unless the account is new. */
+  checkedIfNew(): Promise<void> | undefined {
+    return this.identity.isNew ? this.checked() : undefined;
+  }
+
   /** Called after each refusal while the user waits for approval. */
   introduce(): void {
     this.session.background(this.identity.introduce());

@@ -43,6 +43,11 @@ export class OwnIdentity {
     return ts > this.session.env.now() + MAX_AHEAD_MS ? 0 : ts;
   }
 
+  /** Whether this device has created the account, and has published no identity yet. */
+  get isNew(): boolean {
+    return this.account.madeHere && this.account.identityTs === 0;
+  }
+
   change(edit: (old: Account) => Account): Promise<Account | undefined> {
     // After a lock-out, work that has begun for the old key must not change the new account.
     return this.table.change(ME, old => (old?.address === this.session.self ? edit(old) : old));
@@ -55,13 +60,14 @@ export class OwnIdentity {
    * @returns a problem that the user has to decide on
    */
   async check(): Promise<Problem | undefined> {
+    const wasPostponed = this.isPostponed;
     this.isPostponed = false;
     const served = await this.people.fetch(this.session.self);
     const { known } = this;
     const identity = identityOf(known);
     const key = keyOf(identity);
     await this.adoptNextSecret();
-    if (!known || !key) return this.begin(identity);
+    if (!known || !key) return this.begin(identity, wasPostponed);
     if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
     if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
@@ -77,18 +83,19 @@ export class OwnIdentity {
 
   /** Publishes the first identity of a user who waits for approval. Until then, the node lets her read none. */
   async introduce(): Promise<void> {
-    const { identityTs, madeHere } = this.account;
-    if (madeHere && identityTs === 0) await this.publish(NO_IDENTITY).catch(e => isWaiting(e) || Promise.reject(e));
+    if (this.isNew) await this.publish(NO_IDENTITY).catch(e => isWaiting(e) || Promise.reject(e));
   }
 
   /** Publishes the first key, unless another one may exist that the node hides. */
-  private async begin(identity: Identity | undefined): Promise<Problem | undefined> {
-    const { network } = await this.session.api.node(true);
+  private async begin(identity: Identity | undefined, wasPostponed: boolean): Promise<Problem | undefined> {
+    // Each connection begins with fresh info.
+    const { network } = await this.session.api.node(wasPostponed);
     this.isPostponed = network.catching_up;
     if (this.isPostponed) return undefined;
     const { identityTs, madeHere, secret } = this.account;
     if (!secret || !madeHere || identityTs !== 0) return { code: 'keys_unknown' };
-    await this.publish(identity ?? NO_IDENTITY);
+    await this.put(identity ?? NO_IDENTITY);
+    this.session.background(this.people.ask(this.session.self, 0));
     return undefined;
   }
 
@@ -100,7 +107,12 @@ export class OwnIdentity {
   }
 
   /** Announces the key of a secret, and the name and picture that the user has chosen. */
-  async publish({ items }: Identity, secret = this.account.secret): Promise<void> {
+  async publish(identity: Identity, secret?: string): Promise<void> {
+    await this.put(identity, secret);
+    await this.people.ask(this.session.self, 0);
+  }
+
+  private async put({ items }: Identity, secret = this.account.secret): Promise<void> {
     const { name, picture } = this.account;
     const next = { items, key: publicKeyOfSecret(secret!) };
     const named = name === undefined ? next : withName(next, name);
@@ -132,7 +144,6 @@ export class OwnIdentity {
       ...(old.name === name && { name: undefined }),
       ...(old.picture === picture && { picture: undefined }),
     }));
-    await this.people.ask(this.session.self, 0);
   }
 
   async rename(name: string): Promise<void> {

@@ -30,6 +30,14 @@ const [FIRST_WAITING_PAUSE_MS, WAITING_STEP_MS, LAST_WAITING_PAUSE_MS] = [2_000,
 /** Whether the stream has left events out: `skipped` if they were too many, `lost` if the node may lack records too. */
 type Gap = 'skipped' | 'lost' | undefined;
 
+interface Opened {
+  readonly response: Response;
+  readonly peer: string;
+  readonly isResumed: boolean;
+  /** The check of the user's identity, if it has begun. */
+  readonly checking: Promise<void> | undefined;
+}
+
 export interface Parts {
   readonly session: Session;
   readonly board: StatusBoard;
@@ -129,8 +137,8 @@ export class Sync {
   }
 
   /** Opens the stream, and meanwhile asks who the node is. It is not read until that is known. */
-  private async open(signal: AbortSignal): Promise<{ response: Response; peer: string; isResumed: boolean }> {
-    const { session, failover, network } = this.parts;
+  private async open(signal: AbortSignal): Promise<Opened> {
+    const { session, failover, identity, network } = this.parts;
     const { api, env } = session;
     const known = this.node.at('current').peek();
     const isKnown = known?.cursor !== undefined && known.peer === api.knownPeer;
@@ -143,15 +151,18 @@ export class Sync {
     const info = await asking;
     await failover.answered(info);
     await network.noteAccess(info);
+    // A newcomer can send nothing until the key is published, so that does not wait for the stream.
+    const checking = this.peer ? undefined : identity.checkedIfNew();
     this.peer = info.peer_id;
     // A new device must know the roster before it reads the list.
     if (!network.roster) await network.refreshIfPrivate().catch(tolerate(env));
-    return { response: await opening, peer: info.peer_id, isResumed: isKnown && known.peer === info.peer_id };
+    return { response: await opening, peer: info.peer_id, isResumed: isKnown && known.peer === info.peer_id, checking };
   }
 
   private async listen(signal: AbortSignal, heard: () => void, caughtUp: () => void): Promise<void> {
     const { session, board } = this.parts;
-    const { response, peer, isResumed } = await this.open(signal);
+    const { response, peer, isResumed, ...opened } = await this.open(signal);
+    let { checking } = opened;
     board.report('stream', undefined);
     let inbox = this.newInbox();
     let gap: Gap = isResumed ? undefined : 'lost';
@@ -168,7 +179,8 @@ export class Sync {
         gap = undefined;
         inbox.pass(id);
         board.isListening.value = true;
-        session.background(this.goLive(inbox, signal));
+        session.background(this.goLive(inbox, signal, checking));
+        checking = undefined;
         caughtUp();
       } else {
         const queue =
@@ -238,13 +250,13 @@ export class Sync {
   }
 
   /** Messages are sent only after this: they may need ops that the node has lost, and replies need the user's key. */
-  private async goLive(inbox: Inbox, signal: AbortSignal): Promise<void> {
+  private async goLive(inbox: Inbox, signal: AbortSignal, checking: Opened['checking']): Promise<void> {
     const { board, handBack, identity, network, session } = this.parts;
     const refreshed = network.refreshIfPrivate().then(
       () => board.report('start', undefined),
       e => (isTemporary(e) ? this.renew() : board.report('start', problemOf(session.env, e))),
     );
-    await Promise.all([handBack.opsReturned(), refreshed, identity.checked()]);
+    await Promise.all([handBack.opsReturned(), refreshed, checking ?? identity.checked()]);
     if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
   }
 }

@@ -106,8 +106,7 @@ export class Joiner {
     let chat: ChatId | undefined;
     await this.device.store.tabs.exclusively('join', async () => {
       try {
-        await asLink.node(true);
-        const offer = await this.offerFor(link, asLink);
+        const [, offer] = await Promise.all([asLink.node(true), this.offerFor(link, asLink)]);
         if (offer.network?.for_nodes) throw new Refusal({ code: 'link_for_node' });
         if (offer.network) requirePinned(this.user?.network.roster, offer.network.chat_id);
         if (networkName && offer.network) {

@@ -5,7 +5,7 @@ import { clean } from '../../protocol/names';
 import type { Destination, Inviter, Offer } from '../../protocol/offer';
 import type { GroupKind } from '../../protocol/records';
 import { checkIdentity, isAddress, isHash } from '../../protocol/wire';
-import type { Api } from '../../sync/node/api';
+import { type Api, jsonOf } from '../../sync/node/api';
 import { postOps, signOp } from '../../sync/op-sender';
 import type { JoinLink } from './link';
 
@@ -18,7 +18,8 @@ function requireMatch(condition: unknown): asserts condition {
 /** @param api signs with the link's key */
 export async function askOffer(api: Api, link: JoinLink): Promise<Offer> {
   const path = link.form === 'group' ? `/invitation?group=${link.lead}` : '/invitation';
-  const answer = await api.get<Offer>(path);
+  const peer = api.isAway ? undefined : api.siblings.lastChosen;
+  const answer = await jsonOf<Offer>(await api.request('GET', path, '', {}, peer));
   const network = checked(answer.network, 'network');
   const group = link.form === 'group' ? checked(answer.group, 'group', 'channel') : undefined;
   const inviter = checkedInviter(answer.inviter, link, api.env.now());

@@ -33,6 +33,11 @@ export class Siblings {
     readonly remembered: () => string | undefined = () => undefined,
   ) {}
 
+  /** The last result of {@link choose}. */
+  get lastChosen(): string | undefined {
+    return this.chosen;
+  }
+
   /** The peer id to sign for. Siblings accept each other's, so the page keeps one, and sees no change of node. */
   choose(answering: string): string {
     this.answered(answering);
