@@ -113,7 +113,7 @@ export async function openParley(
     files: {
       largest: computed(() => user()?.files.largest.value ?? MAX_FILE_BYTES),
       days: computed(() => user()?.files.days.value),
-      usage: () => activeUser(user()).files.budget.usage(activeUser(user()).files.days.peek()),
+      usage: () => activeUser(user()).files.budget.usage(),
       clear: chat => activeUser(user()).files.budget.clear(chat),
       sent: async () => (await import('./views/sent-files')).largestSentFiles(activeUser(user())),
     },

@@ -1,15 +1,17 @@
 /** Keeps the files on this device within the user's budget, and says how much room they take. */
-import { computed } from '@preact/signals';
+import { computed, type ReadonlySignal } from '@preact/signals';
 import { hasExpired } from '../../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../../model';
 import { isStorageFull } from '../../base/errors';
-import { HOUR } from '../../base/time';
+import { DAY, HOUR } from '../../base/time';
 import type { HeldFile } from '../../store/schema';
 import type { Store } from '../../store/store';
 import type { HeldFiles } from './held-files';
 
 /** For so long the beginning of a file that exceeds the whole budget stays, so that its download can resume. */
 const RESUME_MS = HOUR;
+/** In this last part of the nodes' retention period, a file is treated as one that cannot be fetched again. */
+const EXPIRING_SHARE = 1 / 12;
 
 const bytesOf = (files: readonly HeldFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
 
@@ -21,15 +23,29 @@ export class Budget {
   /** The names of the files that this tab is loading, once for each reader. */
   private readonly loading: string[] = [];
 
-  /** @param deleted is called after files were deleted */
+  /**
+   * @param days for how long the nodes keep files
+   * @param deleted is called after files were deleted
+   */
   constructor(
     private readonly store: Store,
     private readonly held: HeldFiles,
+    private readonly days: ReadonlySignal<number | undefined>,
     private readonly deleted: () => void,
   ) {}
 
+  /** 0 for a file that the nodes keep for long. It grows to 1 as the file's expiry comes near. */
+  private riskOfLoss({ time }: HeldFile, now = this.store.env.now()): number {
+    const shareLeft = 1 - (now - time) / ((this.days.peek() ?? Infinity) * DAY);
+    return Math.min(1, Math.max(0, 1 - shareLeft / EXPIRING_SHARE));
+  }
+
+  /** Returns the files in the order of eviction. */
   private async sentFiles(): Promise<HeldFile[]> {
-    return (await this.held.all()).filter(({ unsent }) => !unsent).sort(byWorth);
+    const now = this.store.env.now();
+    return (await this.held.all())
+      .filter(({ unsent }) => !unsent)
+      .sort((a, b) => this.riskOfLoss(a, now) - this.riskOfLoss(b, now) || byWorth(a, b));
   }
 
   private async delete(files: readonly HeldFile[]): Promise<void> {
@@ -38,13 +54,17 @@ export class Budget {
     this.deleted();
   }
 
-  /** The least valuable of these files that free so many bytes, without those that are being loaded. */
+  /** Returns the first of these files that free so many bytes. */
   private choose(files: readonly HeldFile[], bytes: number): HeldFile[] {
     return files.filter(file => {
-      if (bytes <= 0 || this.loading.includes(file.name!)) return false;
+      if (bytes <= 0) return false;
       bytes -= file.bytes;
       return true;
     });
+  }
+
+  private notLoading(files: readonly HeldFile[]): HeldFile[] {
+    return files.filter(({ name }) => !this.loading.includes(name!));
   }
 
   /**
@@ -55,9 +75,11 @@ export class Budget {
     const [all, budget] = [await this.sentFiles(), this.bytes.peek()];
     const mayResume = ({ bytes, size, used }: HeldFile): boolean =>
       bytes < size && this.store.env.now() - used < RESUME_MS;
-    const tooLarge = all.filter(file => file.size > budget && file.name !== played && !mayResume(file));
+    const tooLarge = all.filter(file => file.size > budget && !mayResume(file));
     const others = all.filter(({ size }) => size <= budget);
-    await this.delete([...this.choose(tooLarge, Infinity), ...this.choose(others, bytesOf(others) - budget)]);
+    // A file in use waits for a later trim, so that no more valuable one goes in its place.
+    const going = this.notLoading([...tooLarge, ...this.choose(others, bytesOf(others) - budget)]);
+    await this.delete(going.filter(({ name }) => name !== played));
   }
 
   /** Protects a file while `load` runs, and trims afterwards if that has stored something. */
@@ -75,7 +97,9 @@ export class Budget {
   /** Whether a file that nobody has asked for fits, if need be in the place of older ones that nobody has opened. */
   async hasRoomFor(size: number, time: Time): Promise<boolean> {
     const budget = this.bytes.peek();
-    const staying = (await this.sentFiles()).filter(one => one.size <= budget && (one.wasOpened || one.used >= time));
+    const staying = (await this.sentFiles()).filter(
+      one => one.size <= budget && (one.wasOpened || one.used >= time || this.riskOfLoss(one) > 0),
+    );
     return bytesOf(staying) + size <= budget;
   }
 
@@ -85,7 +109,9 @@ export class Budget {
       try {
         return await write();
       } catch (e) {
-        const files = isStorageFull(e) ? await this.sentFiles() : [];
+        const all = isStorageFull(e) ? this.notLoading(await this.sentFiles()) : [];
+        const refetchable = all.filter(file => file.bytes > 0 && this.riskOfLoss(file) === 0);
+        const files = refetchable.length > 0 ? refetchable : all;
         const going = this.choose(files, bytesOf(files) / 2);
         if (going.length === 0) throw e;
         await this.delete(going);
@@ -93,14 +119,13 @@ export class Budget {
     }
   }
 
-  /** @param days for how long the nodes keep files */
-  async usage(days = Infinity): ReturnType<Files['usage']> {
+  async usage(): ReturnType<Files['usage']> {
     const table = this.store.tables.chat;
     const byNumber = new Map<number, number>();
     const expired = new Map<number, number>();
     for (const { chat, bytes, time } of await this.sentFiles()) {
       byNumber.set(chat, (byNumber.get(chat) ?? 0) + bytes);
-      if (hasExpired(time, this.store.env.now(), days)) expired.set(chat, (expired.get(chat) ?? 0) + bytes);
+      if (hasExpired(time, this.store.env.now(), this.days.peek())) expired.set(chat, (expired.get(chat) ?? 0) + bytes);
     }
     const chats = table.ids
       .peek()

@@ -76,7 +76,7 @@ export class Files {
     const { store } = session;
     this.api = new FileApi(session.api, new Connections());
     const held = (this.held = new HeldFiles(store));
-    const budget = (this.budget = new Budget(store, held, () => this.afterDeletion()));
+    const budget = (this.budget = new Budget(store, held, this.days, () => this.afterDeletion()));
     const downloads = (this.downloads = new Downloads(session, this.api, held, budget, status, end));
     this.uploadAgain = reuploader({ session, api: this.api, held }, end);
     this.encryptor = new Encryptor(session, held, budget);
