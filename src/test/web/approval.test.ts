@@ -54,7 +54,7 @@ test('only an admin makes the poster’s link, one is enough, and every member c
   const posters = (await ada.links.list()).filter(({ leadsTo }) => leadsTo === 'poster');
   assert.deepEqual(
     posters.map(link => [link.url, link.uses]),
-    [[url, 500]],
+    [[url, Infinity]],
   );
   assert.ok((await (await browser(node)).joining.look(codeOf({ url }))).needsApproval);
 });

@@ -140,6 +140,7 @@ export type Problem =
         | 'node_full'
         | 'not_member'
         | 'not_admin'
+        | 'senior_admin'
         | 'group_changed'
         | 'group_busy'
         | 'group_frozen';

@@ -255,6 +255,10 @@ export interface Admin {
   approve(people: readonly Address[]): Promise<void>;
   decline(people: readonly Address[]): Promise<void>;
   setRole(person: Address, role: Role): Promise<void>;
+  /** The closed groups and channels that have no other admin than the user. */
+  soleAdminGroups(): Promise<readonly { readonly id: ChatId; readonly title: string }[]>;
+  /** Makes a member an admin of the network and of these groups. Then the user steps down as an admin of the network. */
+  handOver(person: Address, groups: readonly ChatId[]): Promise<void>;
   leftovers(personOrNode: Address): Promise<Leftovers>;
   /**
    * Both also remove the people from the groups in which the user is an admin. They resolve to the titles of those

@@ -238,6 +238,8 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       called('setNetworkRole', address, role);
       people = people.map(one => (one.person.address === address ? { ...one, role } : one));
     },
+    soleAdminGroups: async () => ['Committee', 'Family'].map(title => ({ id: title, title })),
+    handOver: async (address, groups) => called('handOver', address, groups),
     leftovers: async address => {
       const isNode = overview.nodes.some(one => one.address === address);
       return {
@@ -312,7 +314,8 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
         add('forGroup', link('group', { uses: 100, ...options }, { group: { id, title: '' } })),
       forNetwork: options => add('forNetwork', link('people', options ?? {})),
       poster: async () => posterUrl(),
-      forPoster: async () => posterUrl() ?? (await add('forPoster', link('poster', { days: 3_650, uses: 500 }))).url!,
+      forPoster: async () =>
+        posterUrl() ?? (await add('forPoster', link('poster', { days: Infinity, uses: Infinity }))).url!,
       forNode: () => add('forNode', link('node', { days: 1 })),
       list: async chat => roster.links.filter(one => !chat || one.group?.id === chat),
       revoke: async ({ id, used }, options) => {

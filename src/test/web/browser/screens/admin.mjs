@@ -25,6 +25,7 @@ export default [
     'remove a person',
     steps(admin(), press(/Options for .Ada/), choose('Remove from network'), see('joined through them')),
   ],
+  ['hand over', steps(admin(), press(/Options for .Ada/), choose('Hand over'), see('the only admin'))],
   ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add to network'), see('closed groups'))],
   ['shorter time', steps(admin(), page => page.getByLabel('Keep messages for').selectOption('30'), dialog)],
 ].map(([name, steps]) => [name, '#operator', steps]);

@@ -20,6 +20,8 @@ const MAX_PAGES = 100;
 export class Roster {
   /** Counts the events that may have changed the network's settings. */
   readonly configures = signal(0);
+  /** The admins' addresses as one string, which changes only with them. Empty until the ops are resolved. */
+  readonly admins = signal('');
   private readonly queue = new Queue();
   private queued: Promise<KeyChanges> | undefined;
 
@@ -162,6 +164,7 @@ export class Roster {
       id,
       [...resolved(ops)!.byUser.keys()].filter(one => changes.isMember(one)),
     );
+    this.admins.value = resolved(ops)!.admins.join();
     await this.updatePeople(changes);
   }
 

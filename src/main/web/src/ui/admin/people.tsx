@@ -23,6 +23,7 @@ import { brief } from '../shared/time';
 import { useLoad } from '../shared/use-load';
 import { Cell } from './cell';
 import { change, changes, markChanged, showError } from './changes';
+import { askToHandOver } from './hand-over';
 import { askToRemovePerson } from './remove';
 import { askToReplace } from './replace-account';
 
@@ -153,6 +154,7 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
         role === 'admin'
           ? { icon: 'person', label: chatText('member.removeAdmin'), select: demote }
           : { icon: 'shield', label: chatText('member.makeAdmin'), select: makeAdmin },
+        { icon: 'group', label: t('handOver'), select: () => askToHandOver(admin, person) },
         { icon: 'buoy', label: t('replace'), select: () => askToReplace(admin, person) },
         { icon: 'trash', label: t('people.remove'), danger: true, select: () => askToRemovePerson(admin, person) },
       ],

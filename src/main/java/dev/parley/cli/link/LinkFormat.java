@@ -24,13 +24,14 @@ public final class LinkFormat {
 
   /** What the maker should know about a new link. */
   public static String limits(NewLink made) {
+    if (made.needsApproval()) {
+      return "Anyone with this link can ask to join, and an admin must approve. It does not expire.";
+    }
     return "%s %s, until %s."
         .formatted(
-            made.needsApproval()
-                ? "Anyone with this link can ask to join, and an admin must approve:"
-                : made.membersOnly()
-                    ? "Only admins can invite new people, so only members of the network can join with this link:"
-                    : "Anyone with this link can join" + (made.forAdmin() ? " as an admin:" : ":"),
+            made.membersOnly()
+                ? "Only admins can invite new people, so only members of the network can join with this link:"
+                : "Anyone with this link can join" + (made.forAdmin() ? " as an admin:" : ":"),
             made.uses() == 1 ? "once" : made.uses() + " times",
             TimeText.date(made.expires()));
   }
@@ -39,8 +40,8 @@ public final class LinkFormat {
     return new JsonObject()
         .put("url", made.link().url())
         .put("address", made.link().key().address().toString())
-        .put("expires", made.expires())
-        .put("uses", made.uses())
+        .put("expires", made.needsApproval() ? null : made.expires())
+        .put("uses", made.needsApproval() ? null : made.uses())
         .put("members_only", made.membersOnly())
         .put("admin", made.forAdmin())
         .put("approval", made.needsApproval());
@@ -54,7 +55,9 @@ public final class LinkFormat {
   public static List<String> lines(Link link, JoinLink secret, Map<Address, String> names) {
     String uses = link.uses() == Link.NO_LIMIT ? "" : " of " + link.uses();
     String until =
-        link.expires() == Link.NO_LIMIT ? "" : ", until " + TimeText.date(link.expires());
+        link.expires() == Link.NO_LIMIT || link.needsApproval()
+            ? ""
+            : ", until " + TimeText.date(link.expires());
     String target =
         link.forNodes() ? ", for nodes" : link.group() == null ? "" : ", to group " + link.group();
     List<String> lines = new ArrayList<>();
@@ -98,7 +101,9 @@ public final class LinkFormat {
         .put("state", link.state().toString())
         .put("maker", link.maker().toString())
         .put("created", link.created())
-        .put("expires", link.expires() == Link.NO_LIMIT ? null : link.expires())
+        .put(
+            "expires",
+            link.expires() == Link.NO_LIMIT || link.needsApproval() ? null : link.expires())
         .put("uses", link.uses() == Link.NO_LIMIT ? null : link.uses())
         .put("used", link.used())
         .put("for_nodes", link.forNodes())

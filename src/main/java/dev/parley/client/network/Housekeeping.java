@@ -177,14 +177,12 @@ public final class Housekeeping {
     if (!link.isOpen()) {
       ends.add(link.until());
     }
-    if (link.used() >= link.uses()) {
+    boolean isPoster = isPoster(link);
+    if (!isPoster && link.used() >= link.uses()) {
       ends.add(link.uses() == 0 ? link.from() : joinsOf(link).get((int) link.uses() - 1).hlc());
     }
     Membership author = state.membership(link.author());
-    // A poster admits nobody without approval, and another admin takes it over.
-    boolean isPoster =
-        state.group().kind() == ChatKind.NETWORK
-            && graph.op(graph.indexOf(link.id())).terms().has(Term.APPROVAL);
+
     if (!isPoster && (!author.isAdmin() || isOut.test(link.author()))) {
       ends.add(
           author.grants().stream()
@@ -197,7 +195,15 @@ public final class Housekeeping {
     return ends.build()
         .map(Hlc::physicalMs)
         .map(ms -> ms > nowMs + GRACE_MS ? 0 : ms)
-        .reduce(link.expires(), Math::min);
+        .reduce(isPoster ? LimitedAdd.NO_LIMIT : link.expires(), Math::min);
+  }
+
+  /** A poster admits nobody without approval, so it outlives its limits and its author. */
+  private boolean isPoster(LimitedAdd link) {
+    return state.group().kind() == ChatKind.NETWORK
+        && !link.forNodes()
+        && !state.limitedOps().contains(link.id())
+        && graph.op(graph.indexOf(link.id())).terms().has(Term.APPROVAL);
   }
 
   private Stream<Task> adminTasks() {

@@ -67,7 +67,7 @@ final class LinkMaker {
     List<LimitedAdd> adds = addsWithApproval(network, ops, roster);
     for (LimitedAdd add : adds) {
       if (add.isOpen() && roster.membership(add.author()).isAdmin()) {
-        return withApproval(network, add.expires(), add.uses());
+        return withApproval(network, add.expires());
       }
     }
     // A link ends when its maker is no admin any more. Its poster still hangs, so it is added
@@ -81,34 +81,34 @@ final class LinkMaker {
                         && roster.counting().contains(op.key()))
             .map(MemberOp::target)
             .collect(Collectors.toSet());
-    LinkOptions options = LinkOptions.APPROVAL;
     long expires =
         adds.stream()
             .filter(add -> !revoked.contains(add.key()))
             .map(LimitedAdd::expires)
             .findFirst()
-            .orElseGet(() -> client.requests().nextTs() + options.lifetime().toMillis());
-    NewLink made = withApproval(asAdmin(network), expires, options.uses());
-    add(network.id(), made, Terms.NONE.with(Term.APPROVAL));
+            .orElseGet(() -> client.requests().nextTs() + LinkOptions.LONGEST.toMillis());
+    NewLink made = withApproval(asAdmin(network), expires);
+    // The date only makes the link's key unique.
+    Terms terms = Terms.NONE.with(Term.EXPIRES, expires).with(Term.APPROVAL);
+    await(client.groups().sender().send(network.id(), Change.invite(address(made), terms)));
     return made;
   }
 
-  private NewLink withApproval(Network network, long expires, long uses) {
+  private NewLink withApproval(Network network, long expires) {
     JoinLink link = JoinLinks.withApproval(publicUrl(network), network.id(), expires);
-    return new NewLink(link, expires, (int) Math.min(uses, Integer.MAX_VALUE), false, false, true);
+    return new NewLink(link, Link.NO_LIMIT, Integer.MAX_VALUE, false, false, true);
   }
 
   /**
-   * Those that have neither expired nor been used up, the newest first. A node lists only their own
-   * links to members, so this needs the ops.
+   * The adds of links with approval, the newest first. A node lists only their own links to
+   * members, so this needs the ops.
    */
   private List<LimitedAdd> addsWithApproval(
       Network network, List<MemberOp> ops, GroupState roster) {
     return ops.stream()
         .filter(op -> op.terms().has(Term.APPROVAL))
         .flatMap(op -> Stream.ofNullable(roster.limited().get(op.key())))
-        .filter(add -> add.expires() > client.nowMs() && add.used() < add.uses())
-        .filter(add -> address(withApproval(network, add.expires(), add.uses())).equals(add.key()))
+        .filter(add -> address(withApproval(network, add.expires())).equals(add.key()))
         .sorted(Comparator.comparing(LimitedAdd::place).reversed())
         .toList();
   }

@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public record LinkOptions(int uses, Duration lifetime) {
 
-  private static final Duration LONGEST = Duration.ofDays(3_650);
+  static final Duration LONGEST = Duration.ofDays(3_650);
 
   /** The default of a link for a person: 1 use and 7 days. */
   public static final LinkOptions PERSON = new LinkOptions(1, Duration.ofDays(7));
@@ -21,9 +21,6 @@ public record LinkOptions(int uses, Duration lifetime) {
 
   /** The default of a link for a node: 1 use and 1 day. */
   public static final LinkOptions NODE = new LinkOptions(1, Duration.ofDays(1));
-
-  /** Those of a link with approval, which may hang on a notice board. */
-  static final LinkOptions APPROVAL = new LinkOptions(500, LONGEST);
 
   public LinkOptions {
     if (uses < 1) {

@@ -41,6 +41,12 @@ public sealed interface RosterQuery extends Query {
   /** The adds of admins who have left or stepped down, and whose authority no senior has ended. */
   record AddsOfDepartedAdmins() implements RosterQuery {}
 
+  /**
+   * The newest add of a link with approval that has ended because its author has left or stepped
+   * down, unless another link with approval is open.
+   */
+  record AddOfOrphanedPoster() implements RosterQuery {}
+
   /** The joins of those whom the root key has invited as admins, and not appointed yet. */
   record JoinsOfNewAdmins() implements RosterQuery {}
 

@@ -1,9 +1,14 @@
 package dev.parley.node.network;
 
+import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.Change;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
 import java.util.List;
@@ -60,6 +65,36 @@ final class DepartedAdmins {
             root ->
                 root == null
                     ? Future.succeededFuture()
-                    : root.make(Change.configure(Terms.NONE)).onSuccess(done -> confirmed = adds));
+                    : renewPoster(root)
+                        .transform(tried -> root.make(Change.configure(Terms.NONE)))
+                        .onSuccess(done -> confirmed = adds));
+  }
+
+  /**
+   * A link ends with its author's role, but a printed poster must work while no admin is online.
+   */
+  private Future<Void> renewPoster(OpWriter root) {
+    return reader
+        .rosterOps(new RosterQuery.AddOfOrphanedPoster())
+        .compose(adds -> AsyncLoop.forEach(adds, add -> addAgain(root, add)))
+        .onFailure(e -> LOG.warn("cannot renew the link with approval: {}", e.getMessage()));
+  }
+
+  /**
+   * Copies no other term than the date, from which the key derives: the root key would vouch for
+   * it.
+   */
+  private Future<Void> addAgain(OpWriter root, Hash add) {
+    return reader
+        .record(Domain.MEMBERS, add)
+        .map(MemberOp.class::cast)
+        .compose(
+            op -> {
+              long expires = op.terms().number(Term.EXPIRES).orElse(0);
+              return root.add(
+                  op.target(),
+                  Role.INVITATION,
+                  Terms.NONE.with(Term.EXPIRES, expires).with(Term.APPROVAL));
+            });
   }
 }

@@ -109,11 +109,13 @@ export class HousekeepingPlan {
   /** When a link has ended, or will expire. */
   private endOf(link: Grant): Time {
     const op = this.opOf(link);
+    // A poster admits nobody without approval, so it outlives its limits and its author.
+    const isPoster =
+      this.state.create.kind === 'network' && !link.byLink && hasFlag(op, Term.approval) && !hasFlag(op, Term.forNodes);
+    if (isPoster) return link.until === undefined ? Infinity : this.pastTime(link.until);
     const usedUp = [link, ...(this.joins.get(link.add) ?? [])][limitIn(op, Term.uses, 4)]?.from;
     const ends = [link.until, usedUp];
-    // A poster admits nobody without approval, and another admin takes it over.
-    const isPoster = this.state.create.kind === 'network' && hasFlag(op, Term.approval);
-    if (!isPoster && (roleOf(this.state, op.author) !== 'admin' || this.isOut(op.author)))
+    if (roleOf(this.state, op.author) !== 'admin' || this.isOut(op.author))
       ends.push(membershipsOf(this.state, op.author).findLast(({ endedBy }) => endedBy)?.until ?? link.from);
     return Math.min(
       limitIn(op, Term.expires, 8),

@@ -28,7 +28,7 @@ import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage }
 import type { Chat } from '../../store/documents';
 import type { WireNode } from '../../sync/network';
 import { hasCode } from '../../sync/node/api';
-import type { Change, SendOptions } from '../../sync/op-sender';
+import { type Change, type SendOptions, storedOps } from '../../sync/op-sender';
 import { GroupActions, type GroupParts } from '../actions/groups';
 import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';
 import type { WireStorage } from './colleagues';
@@ -204,7 +204,46 @@ export class AdminActions implements Admin {
   }
 
   setRole(person: Address, role: Role): Promise<void> {
-    return this.change([{ op: 'add', target: person, role }]);
+    return this.write(async () => {
+      if (role === 'member') await this.requireNotSenior(person);
+      await changeAsAdmin(this.session, this.roster, [{ op: 'add', target: person, role }]);
+    });
+  }
+
+  /** The node would refuse too, but only after other steps, such as the revocation of links. */
+  private async requireNotSenior(person: Address): Promise<void> {
+    const members = await Directory.of(this.parts).members();
+    const [own, other] = [this.session.self, person].map(key => members.find(({ address }) => address === key)?.rank);
+    if (own && other && other < own) throw new Refusal({ code: 'senior_admin' });
+  }
+
+  soleAdminGroups(): ReturnType<Admin['soleAdminGroups']> {
+    return explained(this.session.env, async () => {
+      const verified = await this.parts.roster.verify();
+      const found = [];
+      for (const { id, title } of this.administeredGroups()) {
+        const state = await this.parts.groups.state(id);
+        if (state?.admins.every(one => one === this.session.self || verified.isOut(one))) found.push({ id, title });
+      }
+      return found;
+    });
+  }
+
+  /** Each step is skipped if it is done. The user steps down last, and so can repeat an interrupted hand-over. */
+  handOver(person: Address, groups: readonly ChatId[]): Promise<void> {
+    return this.write(async () => {
+      const { session, roster } = this;
+      const verified = await this.parts.roster.verify();
+      if (person === session.self || !verified.isMember(person)) throw new Refusal({ code: 'group_changed' });
+      const { admins } = this.parts.groups.require(roster.id, await storedOps(session, roster.id));
+      if (!admins.includes(person))
+        await changeAsAdmin(session, roster, [{ op: 'add', target: person, role: 'admin' }]);
+      for (const id of groups) {
+        if (roleOf(await this.parts.groups.current(id), person) !== 'admin')
+          await new GroupActions(() => this.parts).setRole(id, person, 'admin');
+      }
+      if (admins.includes(session.self)) await changeAsAdmin(session, roster, [this.own('add', {})]);
+    });
   }
 
   /** Makes admins of the newcomers to whom the user's links have promised that. */
@@ -281,6 +320,7 @@ export class AdminActions implements Admin {
   replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
     return this.write(async () => {
       const { session, roster } = this;
+      await this.requireNotSenior(person);
       const { returnsAsAdmin } = await describeLost(this.parts, person);
       // The lost device has the link by which it joined.
       await this.revokeAll((await this.findLeftovers(person)).usedLinks, confirmed);
@@ -310,6 +350,7 @@ export class AdminActions implements Admin {
       const { session, roster } = this;
       const { target, role } = change;
       const isNode = role === 'node';
+      await this.requireNotSenior(target);
       const before = await this.findLeftovers(target);
       const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
       await this.revokeAll(links, confirmed);
@@ -341,15 +382,23 @@ export class AdminActions implements Admin {
     });
   }
 
+  /** Omits requests, which an op of the user would accept, and listed groups, whose node follows the roster. */
+  private administeredGroups(): Chat[] {
+    const { chat } = this.session.store.tables;
+    return chat.ids
+      .peek()
+      .map(id => chat.at(id).peek()!)
+      .filter(
+        ({ id, role, listed, accepted }) => role === 'admin' && !listed && (accepted || this.parts.isAccepted(id)),
+      );
+  }
+
   /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */
   private async removeFromGroups(people: readonly Address[]): Promise<string[]> {
-    const { groups, isAccepted } = this.parts;
-    const { chat } = this.session.store.tables;
+    const { groups } = this.parts;
     const actions = new GroupActions(() => this.parts);
     const failed = new Set<Chat>();
-    for (const group of chat.ids.peek().map(id => chat.at(id).peek()!)) {
-      // An op of the user would accept a request. In a listed group the node removes them, which is no ban.
-      if (group.role !== 'admin' || group.listed || !(group.accepted || isAccepted(group.id))) continue;
+    for (const group of this.administeredGroups()) {
       const state = await groups.state(group.id).catch(tolerate(this.session.env));
       for (const person of people.filter(one => state && roleOf(state, one)))
         await actions.remove(group.id, person).catch(e => {

@@ -4,6 +4,7 @@ import type { Link, LinkOptions, Links } from '../../../network';
 import { uint, unhex } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
+import type { KeyChanges } from '../../protocol/rules/key-changes';
 import { writeTerms } from '../../protocol/terms';
 import { isAddress } from '../../protocol/wire';
 import type { ListedRoster } from '../../store/documents';
@@ -26,8 +27,8 @@ import { type Form, JoinLink } from './link';
 /** The defaults. */
 const DAYS = 7;
 const GROUP_USES = 100;
+/** A poster never expires. Its date only makes its key unique. */
 const POSTER_DAYS = 3_650;
-const POSTER_USES = 500;
 /** A link without a time limit still has a date, since that makes its key unique. */
 const NEVER_DAYS = 36_500;
 /** The most people whose names are verified for one list of links. */
@@ -125,7 +126,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     const { env } = this.session;
     return explained(env, async () =>
       (await this.parts.roster.verify())
-        .approvalLinks(env.now())
+        .approvalLinks()
         .filter(({ isLive }) => isLive)
         .map(({ address, expires }) => this.posterAt(address, expires))
         .find(Boolean)
@@ -154,15 +155,23 @@ export class LinkActions implements Omit<Links, 'revoke'> {
 
   /** A link ends when its maker is no admin any more. The poster still hangs, so another admin adds its link again. */
   async renewPoster(): Promise<void> {
-    const all = (await this.parts.roster.stored()).changes?.approvalLinks(this.session.env.now()) ?? [];
-    const ended = all.find(({ address, expires }) => this.posterAt(address, expires));
-    if (ended && !all.some(({ isLive }) => isLive)) await this.addPoster(ended.expires);
+    const { roster } = this.parts;
+    const orphanIn = (changes: KeyChanges | undefined) => {
+      const all = changes?.approvalLinks() ?? [];
+      return all.some(({ isLive }) => isLive) ? undefined : all.find(one => this.posterAt(one.address, one.expires));
+    };
+    if (!orphanIn((await roster.stored()).changes)) return;
+    await this.session.store.tabs.exclusively('poster', async () => {
+      const changes = await roster.verify();
+      const orphan = orphanIn(changes);
+      if (orphan && changes.endedAsAdmin(this.session.self)) await this.addPoster(orphan.expires);
+    });
   }
 
   private async addPoster(expires: Time): Promise<JoinLink> {
     const roster = await this.requireRoster();
     const link = JoinLink.poster(roster.id, expires);
-    await this.add(roster, { link, expires, uses: POSTER_USES, approval: true });
+    await this.add(roster, { link, expires, uses: Infinity, approval: true });
     return link;
   }
 
@@ -234,7 +243,9 @@ export class LinkActions implements Omit<Links, 'revoke'> {
 
   /** Newest first. */
   async showAll(invitations: readonly Invitation[]): Promise<Link[]> {
+    // Several admins may renew a poster at the same time.
     const all = invitations
+      .filter(one => !one.approval || one === invitations.find(({ address }) => address === one.address))
       .map(one => ({ ...one, joined: one.joined.slice(0, GROUP_USES).filter(isAddress) }))
       .sort((a, b) => b.created - a.created);
     const named = new Set([...all.map(({ maker }) => maker), ...all.flatMap(({ joined }) => joined)]);
@@ -254,7 +265,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       ...(group && { group: { id: group, title } }),
       ...(maker !== this.parts.network.roster?.root && { maker: person(maker) }),
       created,
-      expires: expires === null || expires - created > (NEVER_DAYS / 2) * DAY ? Infinity : expires,
+      expires: approval || expires === null || expires - created > (NEVER_DAYS / 2) * DAY ? Infinity : expires,
       uses: uses ?? Infinity,
       used,
       joined: joined.map(person),

@@ -35,21 +35,29 @@ export function watchQuota({ session, status, network }: Parts): () => void {
   });
 }
 
-/** Looks who has used the user's links, and whether the poster has lost its maker, on each connection and when the number of people changes. */
+/**
+ * Looks who has used the user's links, on each connection and when the number of people changes. Renews the poster if
+ * it has lost its maker.
+ */
 export function watchJoins(parts: Parts): () => void {
   const { session, status } = parts;
   const { network } = session.store.tables;
   const people = computed(() => status.value.state === 'live' && network.get('current')?.roster?.people);
   const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
   const isAdmin = computed(() => network.get('current')?.roster?.role === 'admin');
-  const promote = async (): Promise<void> => {
-    await new (await import('./admin')).AdminActions(parts).promoteNewcomers();
-    await new (await import('./links')).LinkActions(parts).renewPoster();
-  };
-  return effect(() => {
+  const promote = async (): Promise<void> => new (await import('./admin')).AdminActions(parts).promoteNewcomers();
+  const renewPoster = async (): Promise<void> => new (await import('./links')).LinkActions(parts).renewPoster();
+  const stopRenewing = effect(() => {
+    if (people.value && isAdmin.value && parts.roster.admins.value) session.background(renewPoster());
+  });
+  const stopLooking = effect(() => {
     if (!people.value) return;
     const { id } = parts.network.roster!;
     if (isAdmin.value) session.background(promote());
     if (awaitsFriends.value) session.background(import('./friends').then(({ checkLinks }) => checkLinks(parts, id)));
   });
+  return () => {
+    stopRenewing();
+    stopLooking();
+  };
 }

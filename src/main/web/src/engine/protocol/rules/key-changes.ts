@@ -152,15 +152,14 @@ export class KeyChanges {
     return adds.length > 0 && adds.every(needsApproval) && !this.isRetired(key);
   }
 
-  /** The links with approval that have neither expired nor been used up or revoked, the newest first. */
-  approvalLinks(now: Time): ApprovalLink[] {
+  /** The links with approval that are not revoked, the newest first. */
+  approvalLinks(): ApprovalLink[] {
     const all = [...this.withApproval.values()];
     const revoked = new Set(all.flatMap(({ grant: { user, endedBy } }) => (endedBy?.target === user ? user : [])));
-    return all.reverse().flatMap(({ grant: { add, user, signer, until }, op }) => {
+    return all.reverse().flatMap(({ grant: { user, signer, until }, op }) => {
       const expires = limitIn(op, Term.expires, 8);
       const isLive = until === undefined && roleOf(this.state, signer) === 'admin' && !this.isOut(signer);
-      const hasRoom = (this.joins.get(add)?.length ?? 0) < limitIn(op, Term.uses, 4);
-      return hasRoom && expires > now && (isLive || !revoked.has(user)) ? { address: user, expires, isLive } : [];
+      return isLive || !revoked.has(user) ? { address: user, expires, isLive } : [];
     });
   }
 

@@ -18,6 +18,8 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +89,26 @@ class HousekeepingAttackTest {
     assertThat(canAdmit(link.key().address())).isFalse();
     assertThat(joined)
         .allMatch(user -> ada.encrypted().knownGroupState(group).membership(user).isMember());
+  }
+
+  @Test
+  void a_poster_outlives_its_limits_unless_it_admits_nodes() {
+    Hash roster = club.network.id();
+    Terms ended =
+        Terms.NONE.with(Term.EXPIRES, club.clock.millis()).with(Term.USES, 0).with(Term.APPROVAL);
+    Address poster = Records.user(2);
+    Address forNodes = Records.user(3);
+    var sender = ada.encrypted().plain().groups().sender();
+    await(sender.send(roster, Change.invite(poster, ended)));
+    await(sender.send(roster, Change.invite(forNodes, ended.with(Term.FOR_NODES))));
+    await(ada.send(new Recipient.Group(group), "This fetches the roster"));
+
+    runAnHourLater();
+
+    assertThat(await(ada.links().list(roster)))
+        .extracting(Link::address)
+        .contains(poster)
+        .doesNotContain(forNodes);
   }
 
   @Test

@@ -77,10 +77,10 @@ public final class Invitations {
     if (!add.isOpen()) {
       return new Status(isGone ? State.INVITER_LEFT : State.REVOKED, Hlc.physicalMs(add.until()));
     }
-    if (add.used() >= add.uses()) {
+    if (add.used() >= add.uses() && !isPoster(chat, add)) {
       return new Status(State.USED_UP, Hlc.physicalMs(Math.max(add.from(), add.lastUsed())));
     }
-    if (nowMs.getAsLong() >= add.expires()) {
+    if (nowMs.getAsLong() >= add.expires() && !isPoster(chat, add)) {
       return new Status(State.EXPIRED, Math.max(1, add.expires()));
     }
     if (isGone) {
@@ -93,6 +93,11 @@ public final class Invitations {
       return new Status(State.REVOKED, Hlc.physicalMs(add.from()));
     }
     return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
+  }
+
+  /** A link with approval admits nobody by itself, so its expiry and uses are ignored. */
+  private boolean isPoster(Hash chat, LimitedAdd add) {
+    return !add.forNodes() && rows.needsApproval(chat, add.id());
   }
 
   /** The status of a roster's invitation in the group that its link leads to. */
@@ -212,7 +217,7 @@ public final class Invitations {
         add.maker(),
         Hlc.physicalMs(add.from()),
         add.expires(),
-        add.uses(),
+        isPoster(chat, add) ? LimitedAdd.NO_LIMIT : add.uses(),
         add.used(),
         add.forNodes(),
         op != null && op.terms().has(Term.ADMIN),

@@ -13,6 +13,7 @@ import dev.parley.node.store.rows.RetiredKeys;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
@@ -67,6 +68,8 @@ public final class RosterHistory {
       return new RosterQuery.Ops(leaves(asked));
     } else if (query instanceof RosterQuery.AddsOfDepartedAdmins) {
       return new RosterQuery.Ops(addsOfDepartedAdmins(roster));
+    } else if (query instanceof RosterQuery.AddOfOrphanedPoster) {
+      return new RosterQuery.Ops(addOfOrphanedPoster());
     } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
       return new RosterQuery.Ops(joinsOfNewAdmins(roster));
     } else if (query instanceof RosterQuery.AddOfFirstAdmin) {
@@ -93,6 +96,31 @@ public final class RosterHistory {
         .filter(grant -> grant.power() && !grant.isOpen())
         .map(grant -> grant.place().op())
         .toList();
+  }
+
+  private List<Hash> addOfOrphanedPoster() {
+    List<LimitedAdd> posters =
+        groups
+            .allLimited(id, null)
+            .filter(add -> !add.forNodes() && groups.needsApproval(id, add.id()))
+            .toList();
+    if (posters.stream().anyMatch(LimitedAdd::isOpen)) {
+      return List.of();
+    }
+    return posters.stream()
+        .max(Comparator.comparing(LimitedAdd::place))
+        .filter(this::hasEndedByResignation)
+        .map(LimitedAdd::id)
+        .stream()
+        .toList();
+  }
+
+  /** A resignation keeps the power of its author until a senior admin acts; a removal does not. */
+  private boolean hasEndedByResignation(LimitedAdd link) {
+    Membership author = groups.member(id, link.author()).membership();
+    return author != null
+        && author.grants().stream()
+            .anyMatch(grant -> grant.power() && grant.until() == link.until());
   }
 
   /** A link with a second join, even a void one, appoints nobody: its holder can sign more. */

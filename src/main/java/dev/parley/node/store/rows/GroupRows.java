@@ -211,6 +211,11 @@ public final class GroupRows {
         .filter(Objects::nonNull);
   }
 
+  /** Whether an add of a link is an admin's op in a roster, and has the term {@code approval}. */
+  public boolean needsApproval(Hash chat, Hash link) {
+    return database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.APPROVAL, link)) != null;
+  }
+
   /** The limited ops that count by an Add, each with its target. */
   public Stream<Map.Entry<Hash, Address>> addedBy(Hash chat, Hash add) {
     return scan(

@@ -45,8 +45,11 @@ public final class RosterRows {
   /** How many people may wait for approval. Joins at two nodes at once can make it more. */
   public static final int MAX_WAITING = 20;
 
-  /** The most joins by one link that are searched for those who wait. Honest links have fewer. */
-  private static final int MAX_JOINS_SEARCHED = 2_000;
+  /**
+   * The most joins by one link that are searched for those who wait. With an answer to each, so
+   * many fill a roster.
+   */
+  private static final int MAX_JOINS_SEARCHED = 10_000;
 
   private final Database database;
   private final GroupRows groups;
@@ -90,7 +93,7 @@ public final class RosterRows {
 
   /** Whether those who join by this add of a link wait for approval. */
   public boolean needsApproval(Hash link) {
-    return database.get(Column.MEMBERS, GroupKeys.of(id, GroupKeys.APPROVAL, link)) != null;
+    return groups.needsApproval(id, link);
   }
 
   /** Whether a key has come by links with approval only, even if it has left since. */
