@@ -189,7 +189,7 @@ test('a removed member keeps the history, and is let in again by an admin, but b
   await restored.account.startWithWords(words!, { anyway: true });
   await until(() => isOutside(restored).value, 'that the restored account is out');
 
-  await assert.rejects(gus.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
+  await assert.rejects(gus.joining.join(codeOf(await ada.links.forNetwork({ uses: 2 }))), endedBy('removed'));
   await admin.add([addressOf(gus)]);
   await connected(gus);
   await eventually(() => assert.equal(gus.network.value?.name, 'Riverside'));
@@ -307,7 +307,7 @@ test('who is removed with a group’s link is out of the group, and returns by n
   const opened = await openGroup(ada, id);
   await eventually(() => assert.equal(opened.members.value.length, 1));
   await until(() => isOutside(eve).value, 'that she is out');
-  await assert.rejects(eve.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
+  await assert.rejects(eve.joining.join(codeOf(await ada.links.forNetwork({ uses: 2 }))), endedBy('removed'));
 });
 
 test('with an admin go those whom she has let in and their new accounts, but not whom these have let in', async () => {
@@ -334,7 +334,7 @@ test('with an admin go those whom she has let in and their new accounts, but not
     [third, promoted],
   );
   await until(() => isOutside(second).value, 'that he is out');
-  await assert.rejects(second.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
+  await assert.rejects(second.joining.join(codeOf(await ada.links.forNetwork({ uses: 2 }))), endedBy('removed'));
 });
 
 test('a node that is no longer in its network says so, until it is back', async context => {

@@ -253,8 +253,8 @@ export interface Me {
   readonly saved: boolean;
   /** Why the user should write them down now: others have answered, or the browser may delete its data. */
   readonly copyDue?: 'answered' | 'may_forget';
-  /** Set while a lost device is being locked out, and afterwards until `LostDevice.dismiss`. */
-  readonly lockOut?: 'running' | 'done';
+  /** Set while a lost device is being locked out, and after that or a former member's return until `LostDevice.dismiss`. */
+  readonly lockOut?: 'running' | 'done' | 'returned';
   /** The id of this browser's push subscription at the node; undefined if push is off. */
   readonly push?: string | undefined;
   /** The user's invitation: a link, or only the address if the link would point to localhost. */

@@ -37,6 +37,8 @@ export interface LinkPreview {
   readonly inviter?: Person;
   /** An admin has made the link for the user, whose account on this device was lost. Joining makes a new one. */
   readonly replacesAccount?: true;
+  /** The user is a former member. Joining makes a new account, if the link is a new personal one. */
+  readonly isReturn?: true;
   /** Who joins by it waits until an admin approves. */
   readonly needsApproval?: true;
   /** The user is in already, so joining only opens the chat. */

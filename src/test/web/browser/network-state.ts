@@ -40,6 +40,7 @@ const CODES: Record<string, LinkPreview | Problem> = {
   hostile: { ...group, title: 'W'.repeat(64), inviter: long },
   full: group,
   person: { leadsTo: 'person', title: NAME, members: 42, inviter: ada, joined: false },
+  back: { leadsTo: 'person', title: NAME, members: 42, inviter: ada, isReturn: true, joined: false },
   network: { leadsTo: 'network', title: NAME, members: 42, inviter: ada, joined: false },
   poster: { leadsTo: 'network', title: NAME, members: 42, needsApproval: true, joined: false },
   crowded: { code: 'link_ended', reason: 'too_many_waiting' },

@@ -140,11 +140,11 @@ test('a hostile link for a node cannot add to the command', () =>
     );
   }));
 
-test('somebody who was removed reads on and cannot write, and only somebody who was never in is offered to paste a link', () =>
+test('somebody who was removed reads on and cannot write, and is offered to paste a link', () =>
   visit('', {}, async page => {
     await removed(page);
-    await see('ask an admin to add you again')(page);
-    await expect(page.getByRole('button', { name: 'Paste an invite link' })).toHaveCount(0);
+    await see('ask an admin for a new invite link')(page);
+    await expect(page.getByRole('button', { name: 'Paste an invite link' })).toHaveCount(1);
     await chat('Ada')(page);
     await see('not in this network')(page);
     await notInvited(page);

@@ -73,7 +73,8 @@ export default [
   ['private server', '?welcome', steps(privateServer, see('private network'))],
   ['join with an account', '#join=group', see('14 members')],
   ['used link with an account', '#join=used', see('for a new link')],
-  ['removed', '', steps(removed, see('add you again'))],
+  ['removed', '', steps(removed, see('just for you'))],
+  ['come back', '#join=back', see('new recovery words')],
   ['not invited', '', steps(notInvited, press('Paste an invite link'), dialog)],
 
   ['group link', '', steps(groupLink, qr)],

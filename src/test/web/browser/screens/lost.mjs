@@ -17,6 +17,9 @@ const lockOut = page =>
     me.value = { ...me.value, lockOut: 'done' };
   });
 
+const comeBack = page =>
+  page.evaluate(() => void (window.parley.me.value = { ...window.parley.me.value, lockOut: 'returned' }));
+
 const changeAccount = page =>
   page.evaluate(() => {
     const { ken, ada } = window.people;
@@ -27,6 +30,7 @@ export default [
   ['lock out', '', steps(inNetwork(), open, see('Lock out my other devices'))],
   ['at an open node', '', steps(open, see('lets in anyone'))],
   ['left to do', '', steps(inNetwork(), lockOut, open, see('Groups you created'))],
+  ['welcome back', '', steps(inNetwork(), comeBack, open, see('Welcome back'))],
   ['new account in a group', '', steps(chat('Rowing club'), changeAccount, see('Add the new account'))],
   [
     'replace an account',

@@ -27,4 +27,6 @@ export interface Offer {
   readonly inviter?: Inviter | undefined;
   /** The lost key whose owner the link is for. */
   readonly replaces?: Address | undefined;
+  /** The removed key whose owner may use the link with a new key, as the answer to its join has said. */
+  readonly returning?: Address | undefined;
 }

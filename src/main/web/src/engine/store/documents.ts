@@ -103,7 +103,7 @@ export interface Account {
   /** Set after the change to a new key until the other documents have followed. */
   readonly carryOver?: { readonly from: Address; readonly groups: LockOutPlan['groups'] } | undefined;
   /** Set after that change, until the user has seen what is left to do. */
-  readonly lockedOut?: boolean | undefined;
+  readonly lockedOut?: boolean | 'returned' | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;
   /** The ids that it had before. A node that the page has left may still have one of them. */

@@ -43,7 +43,9 @@ export function meOf(session: Session, people: People): ReadonlySignal<Me> {
       ...(passkey && { passkey }),
       locked: false,
       push,
-      ...(lockOut && !lockOut.byLink ? { lockOut: 'running' } : lockedOut && { lockOut: 'done' }),
+      ...(lockOut && !lockOut.byLink
+        ? { lockOut: 'running' }
+        : lockedOut && { lockOut: lockedOut === true ? 'done' : lockedOut }),
       saved,
       ...(!saved && copyDue()),
       invitation: invitationOf(address, new URL(publicUrlOf(session))),

@@ -23,10 +23,13 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const isFirst = isForFirstAdmin(preview);
   const newcomer = useNewcomer();
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
+  // A former member who has logged in on a new device could not download her name.
+  const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
+  const [typedName, setTypedName] = useState('');
   const join = async (): Promise<void> => {
     isCreatingAccount.value = isNewcomer;
     try {
-      const name = isNewcomer ? await newcomer.prepare() : undefined;
+      const name = isNewcomer ? await newcomer.prepare() : typedName.trim() || undefined;
       const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
       const chat = await parley.joining.join(link.code, name, renamed);
       closeLink(parley);
@@ -40,6 +43,15 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   return (
     <Form action={actionOf(preview)} onSubmit={join}>
       {isNewcomer && newcomer.fields}
+      {needsName && (
+        <Field
+          label={t('welcome.name')}
+          required
+          maxLength={64}
+          value={typedName}
+          onInput={typed => setTypedName(typed.trimStart())}
+        />
+      )}
       {isFirst && (
         <Field
           label={t('join.first.name')}
@@ -62,6 +74,7 @@ function actionOf(preview: LinkPreview): string {
   const { leadsTo, title, joined } = preview;
   if (isForFirstAdmin(preview)) return t('join.first.go');
   if (preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
+  if (preview.isReturn) return t('join.goShort');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');
   if (preview.needsApproval) return t('approval.ask');

@@ -87,6 +87,7 @@ function describeLink(
   }
   const body = <JoinForm link={link} preview={preview} />;
   if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
+  if (preview.isReturn) return { picture: logo, title: t('join.return', { title }), text: t('join.return.text'), body };
   if (preview.replacesAccount) return { picture: logo, title: t('join.replace'), text: t('join.replace.text'), body };
   if (leadsTo === 'replacement')
     return { picture: logo, title: t('join.replace'), text: t('join.replace.owner'), body };

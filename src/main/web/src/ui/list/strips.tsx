@@ -115,7 +115,7 @@ function remedy(problem: Problem, parley: Parley): JSX.Element | undefined {
         </Button>
       </>
     );
-  if (code === 'not_invited' && (problem.replaced || !(problem.removed || problem.waiting)))
+  if (code === 'not_invited' && !problem.waiting)
     return (
       <Button look="link" onClick={showPasteSheet}>
         {t('paste')}

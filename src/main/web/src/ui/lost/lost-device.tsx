@@ -22,7 +22,7 @@ import { useLoad } from '../shared/use-load';
 /** "I lost a device": what locking it out does, and afterwards what is left to do. */
 export function LostDevice({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
-  if (me.lockOut === 'done') return <LeftToDo me={me} />;
+  if (me.lockOut === 'done' || me.lockOut === 'returned') return <LeftToDo me={me} />;
   if (me.lockOut || (parley.access.value === 'private' && !isOutside(parley))) return <LockOut me={me} />;
   const where = parley.access.value === 'private' ? 'outside' : 'open';
   return (
@@ -67,7 +67,8 @@ function LockOut({ me }: { me: Me }): JSX.Element {
 
 function LeftToDo({ me }: { me: Me }): JSX.Element {
   const { lostDevice, groups, conversations, network } = useParley();
-  const { value, reload } = useLoad(() => lostDevice.leftToDo(), [conversations.value]);
+  const isReturn = me.lockOut === 'returned';
+  const { value, reload } = useLoad(async () => (isReturn ? undefined : lostDevice.leftToDo()), [conversations.value]);
   const byPerson = new Map<Address, Added[]>();
   for (const one of value?.added ?? []) append(byPerson, one.person.address, one);
   const recreate = ({ id, title }: Conversation): void =>
@@ -99,7 +100,7 @@ function LeftToDo({ me }: { me: Me }): JSX.Element {
     </Button>
   );
   return (
-    <Page title={t('lost.done')} footer={footer}>
+    <Page title={t(isReturn ? 'lost.returned' : 'lost.done')} footer={footer}>
       <p class="page-intro quiet">{t('lost.done.text')}</p>
       <Card hint={t('lost.backup')}>
         <WordsRow me={me} />

@@ -34,7 +34,7 @@ export function NetworkStrips(): JSX.Element | null {
             </Button>
           }
         >
-          {t(lockOut === 'done' ? 'lost.strip' : 'lost.running')}
+          {t(lockOut === 'running' ? 'lost.running' : 'lost.strip')}
         </Strip>
       )}
       {isNearlyFull(stored, settings.quota) && (

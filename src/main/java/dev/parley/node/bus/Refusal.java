@@ -29,6 +29,8 @@ public enum Refusal {
   INVITER_LEFT,
   /** An admin has removed the newcomer since the invitation was made. */
   NEWCOMER_REMOVED,
+  /** The key is out of the network, but its owner may use this link with a new key. */
+  NEW_KEY_NEEDED,
   /** With one more member, the group's messages could not be encrypted. */
   GROUP_FULL,
   /** So many people wait for approval that a link with approval takes no more. */

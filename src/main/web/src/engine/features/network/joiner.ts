@@ -3,19 +3,21 @@ import type { ReadonlySignal } from '@preact/signals';
 import { type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
 import type { LinkPreview } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
-import { activeUser, tolerate } from '../../base/errors';
+import { activeUser, reportIfUnexpected, tolerate } from '../../base/errors';
 import { nameOf } from '../../protocol/identity';
 import { clean, isMisleading } from '../../protocol/names';
 import type { Inviter, Offer } from '../../protocol/offer';
 import { dialogId } from '../../protocol/records';
+import { keyChangesOf } from '../../protocol/rules/key-changes';
 import { keySigner } from '../../protocol/signing';
-
+import { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
 import { requirePinned } from '../../sync/network';
 import { Api, ApiError, hasCode } from '../../sync/node/api';
 import { isWaiting, problemOf } from '../../sync/node/problems';
 import type { Siblings } from '../../sync/node/siblings';
 import { identityOf, type People } from '../../sync/people';
+import type { Session } from '../../sync/session';
 import { acceptChat, acceptDialog } from '../actions/accept';
 import type { Host } from '../host';
 import { createAccount } from '../keys/new-account';
@@ -37,6 +39,15 @@ const ENDS: readonly LinkEnd[] = [
 
 const hasEnded = (e: unknown): e is ApiError => hasCode(e, 'invitation_ended');
 const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
+
+/**
+ * Checks the signed ops before the old key is discarded, since a node could call any member removed.
+ * @param session the old key's, with an `api` that signs with the new key
+ */
+async function requireRemoved(session: Session, roster: ChatId | undefined): Promise<void> {
+  const changes = roster ? keyChangesOf(roster, (await new Groups(session).fetchRoster(roster)).ops) : undefined;
+  if (!changes?.isRemoved(session.self)) throw new Refusal({ code: 'link_invalid' });
+}
 
 interface JoinParts extends ListedParts {
   readonly network: NetworkState;
@@ -82,6 +93,7 @@ export class Joiner {
         throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
       const networkName = network?.title ?? this.user?.network.roster?.name;
       const ofNetwork = to.for_nodes ? 'node' : replaces ? 'replacement' : link.form;
+      const isReturn = !known && !group && !replaces && !to.approval && (await this.isRemoved());
       return {
         leadsTo: to.kind === 'network' ? ofNetwork : to.kind,
         title: to.title,
@@ -91,6 +103,7 @@ export class Joiner {
         ...(maker && { inviter: maker }),
         joined: known !== undefined && !to.for_nodes,
         ...(this.replacesUser(replaces) && { replacesAccount: true }),
+        ...(isReturn && { isReturn }),
         ...(to.approval && { needsApproval: true }),
       };
     } catch (e) {
@@ -145,6 +158,17 @@ export class Joiner {
     return this.user !== undefined && old === this.user.session.self && this.user.isOutside.peek();
   }
 
+  /** Asks the node, since a page that has just been opened has not heard of a removal yet. */
+  private async isRemoved(): Promise<boolean> {
+    try {
+      await this.user?.network.refresh();
+      return false;
+    } catch (e) {
+      reportIfUnexpected(this.device.env, e);
+      return hasCode(e, 'not_invited') && e.members['reason'] === 'removed';
+    }
+  }
+
   /** Sends the join. A newcomer gets an account only after it has succeeded. */
   private async enter(asLink: Api, offer: Offer, name: string): Promise<void> {
     const { user, tables } = this;
@@ -153,7 +177,8 @@ export class Joiner {
       link: asLink.signer.address,
       offer,
     }));
-    const lockOut = this.replacesUser(offer.replaces) && (await import('../succession/lock-out'));
+    const isReturn = user !== undefined && offer.returning === user.session.self;
+    const lockOut = (isReturn || this.replacesUser(offer.replaces)) && (await import('../succession/lock-out'));
     const plan = lockOut && (await lockOut.planByLink(user!.session));
     const entropy = unhex(plan ? plan.entropy : (attempt!.entropy ?? ''));
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
@@ -161,14 +186,18 @@ export class Joiner {
     try {
       await postJoin(api, asLink, offer);
     } catch (e) {
+      if (user && !plan && !offer.replaces && hasEnded(e) && e.members['may_return'] === true)
+        return this.enter(asLink, { ...offer, returning: user.session.self }, name);
       // The key stays for the next link: the roster may have taken it before the group refused it.
       if (hasEnded(e) || isUnknown(e))
         await tables.joining.change('current', old => ({ ...old, link: undefined, offer: undefined }));
       throw e;
     }
+    if (isReturn) await requireRemoved({ ...user.session, api }, offer.network?.chat_id);
     if (offer.network?.approval && tables.chat.ids.peek().length === 0 && !user?.network.roster)
       await tables.network.change('current', old => ({ ...old, asked: offer.network!.title }));
-    if (plan) await lockOut.useNewKey(this.device.store, plan).then(() => this.device.start());
+    if (plan)
+      await lockOut.useNewKey(this.device.store, plan, { isReturn, name: clean(name) }).then(() => this.device.start());
     if (!user) await createAccount(this.device, clean(name));
   }
 

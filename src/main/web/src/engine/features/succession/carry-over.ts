@@ -17,7 +17,11 @@ import { continueDialogs } from './dialogs';
 import { Successors } from './successors';
 
 /** Stores the new key, once the node has let it in. The device then starts its user again. */
-export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
+export async function useNewKey(
+  { tables }: Store,
+  { entropy }: Pick<LockOutPlan, 'entropy'>,
+  { isReturn = false, name = '' } = {},
+): Promise<void> {
   const key = await signingKey(unhex(entropy));
   await tables.account.change('me', (old): Account | undefined => {
     if (old?.lockOut?.entropy !== entropy) return old;
@@ -31,11 +35,11 @@ export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan
       madeHere: true,
       secret: hex(secretOf(unhex(entropy))),
       identityTs: 0,
-      name: old.name ?? nameOf(identity),
+      name: name || (old.name ?? nameOf(identity)),
       picture: old.picture ?? (picture && base64(picture)),
       push: old.push,
       carryOver: { from: old.address, groups: old.lockOut.groups },
-      lockedOut: true,
+      lockedOut: isReturn ? 'returned' : true,
     };
   });
 }

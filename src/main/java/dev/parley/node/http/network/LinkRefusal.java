@@ -16,6 +16,7 @@ enum LinkRefusal {
   REVOKED(Refusal.INVITATION_REVOKED),
   INVITER_LEFT(Refusal.INVITER_LEFT),
   REMOVED(Refusal.NEWCOMER_REMOVED),
+  NEW_KEY_NEEDED(Refusal.NEW_KEY_NEEDED),
   GROUP_FULL(Refusal.GROUP_FULL),
   TOO_MANY_WAITING(Refusal.TOO_MANY_WAITING),
   MEMBERS_ONLY(null);
@@ -47,7 +48,10 @@ enum LinkRefusal {
             ? HttpError.by(refusal)
             : HttpError.because(
                 ErrorCode.INVITATION_ENDED, "the link is only for people who are in the network");
-    JsonWriter json = error.open().field("reason", name().toLowerCase(Locale.ROOT));
+    JsonWriter json =
+        this == NEW_KEY_NEEDED
+            ? error.open().field("reason", "removed").field("may_return", true)
+            : error.open().field("reason", name().toLowerCase(Locale.ROOT));
     fields.accept(json);
     call.refuse(error, json.end());
   }

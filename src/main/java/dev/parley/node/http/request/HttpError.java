@@ -155,7 +155,7 @@ public final class HttpError extends RuntimeException {
       case INVITATION_USED_UP -> because(ErrorCode.INVITATION_ENDED, "the link is used up");
       case INVITATION_REVOKED -> because(ErrorCode.INVITATION_ENDED, "the link was revoked");
       case INVITER_LEFT -> because(ErrorCode.INVITATION_ENDED, "the link's maker is no longer in");
-      case NEWCOMER_REMOVED ->
+      case NEWCOMER_REMOVED, NEW_KEY_NEEDED ->
           because(
               ErrorCode.INVITATION_ENDED,
               "you were removed, or have left: ask an admin to add you again");

@@ -103,7 +103,7 @@ final class LimitedPermissions {
       return state.refusal();
     }
     if (isRemoved(where, link)) {
-      return Refusal.NEWCOMER_REMOVED;
+      return invitesBack(where, link) ? Refusal.NEW_KEY_NEEDED : Refusal.NEWCOMER_REMOVED;
     }
     if (!hasRoom(rows.row(where), 1)) {
       return Refusal.GROUP_FULL;
@@ -125,6 +125,20 @@ final class LimitedPermissions {
     return op.role() == Role.NODE
         ? rows.limited(where, newcomer).anyMatch(add -> add.role() == Role.NODE && add.ended())
         : roster.retired().isLockedOut(newcomer) || isBanned(where, link);
+  }
+
+  /**
+   * Whether a link is a personal invitation that is newer than the departure. This is only advice
+   * to the client, since any new key can use the link, so timestamps suffice.
+   */
+  private boolean invitesBack(Hash where, LimitedAdd link) {
+    return where.equals(roster.id())
+        && link.uses() == 1
+        && link.group() == null
+        && !link.forNodes()
+        && !roster.needsApproval(link.id())
+        && !roster.retired().contains(op.target())
+        && link.from() > rows.member(where, op.target()).removedAt();
   }
 
   /**
