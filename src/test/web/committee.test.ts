@@ -82,7 +82,7 @@ test('an interrupted hand-over can be repeated, and the poster works while the n
   assert.deepEqual((await admin.soleAdminGroups()).map(({ title }) => title).sort(), ['Board', 'Family']);
   const realFetch = fetch;
   const failing = mock.method(globalThis, 'fetch', (...[target, init]: Parameters<typeof fetch>) =>
-    init?.method === 'POST' && String(target).includes(board)
+    init?.method === 'POST' && new Request(target).url.includes(board)
       ? Promise.reject(new TypeError('offline'))
       : realFetch(target, init),
   );

@@ -106,7 +106,7 @@ test('a node that calls a member removed does not make her give up her account',
   const realFetch = fetch;
   let joins = 0;
   mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) =>
-    String(request[0]).includes('/join') && joins++ === 0
+    new Request(request[0]).url.includes('/join') && joins++ === 0
       ? Response.json({ code: 'invitation_ended', detail: '', reason: 'removed', may_return: true }, { status: 403 })
       : realFetch(...request),
   );
