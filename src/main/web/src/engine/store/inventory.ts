@@ -32,7 +32,12 @@ export function inventoryOf(db: Database, chat: number, from: string, before: st
 export function knownAmong(db: Database, chat: number, orders: readonly string[]): Promise<Set<string>> {
   return db.read(async raw => {
     const { store } = raw.transaction('inventory');
-    const keys = await Promise.all(orders.map(order => store.getKey([chat, order])));
+    const sorted = [...new Set(orders)].sort();
+    const ends = [sorted[0]!, sorted.at(-1)!];
+    // Of a page that is new, the device has at most the preview. One request shows that for all between its ends.
+    const isNew =
+      sorted.length > 2 && !(await store.getKey(IDBKeyRange.bound([chat, ends[0]], [chat, ends[1]], true, true)));
+    const keys = await Promise.all((isNew ? ends : sorted).map(order => store.getKey([chat, order])));
     return new Set(keys.flatMap(key => key?.[1] ?? []));
   });
 }

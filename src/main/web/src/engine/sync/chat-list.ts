@@ -106,7 +106,7 @@ export class ChatList {
     }
     await this.tellAgain(unlisted);
     // Events of identities may have been missed too.
-    await this.people.askAll(known, 0).catch(retry);
+    await this.people.refresh(known).catch(retry);
     await roster;
     if (failure) throw failure;
   }
