@@ -15,6 +15,8 @@ const [LOOKS, LOOK_MS] = [15, 10];
 const TIMEOUT_MS = 180_000;
 /** Marks the processes that run the page and its workers. */
 const RENDERER = '--type=renderer';
+/** Marks the processes that draw the browser's window and toolbar. */
+const BROWSER_UI = /--top-chrome-webui|--type=gpu-process/;
 
 /** Runs in the page before its own script. Playwright's waits would poll, which is late and costs the page CPU time. */
 function watchPage() {
@@ -94,9 +96,10 @@ export class Phone {
   }
 
   #processes(flag = '') {
-    return readdirSync('/proc').filter(pid =>
-      [this.profile, flag].every(word => about(`${pid}/cmdline`).includes(word)),
-    );
+    return readdirSync('/proc').filter(pid => {
+      const command = about(`${pid}/cmdline`);
+      return command.includes(this.profile) && command.includes(flag) && !BROWSER_UI.test(command);
+    });
   }
 
   get isOn() {
