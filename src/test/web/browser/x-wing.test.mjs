@@ -14,8 +14,11 @@ test('X-Wing agrees with its published vector and with the library, and refuses 
   const call = (name, bytes) => page.evaluate(([method, ...args]) => window[method](...args), [name, bytes, vector.sk]);
   const withZeroPoint = bytes => bytes.slice(0, -64) + '0'.repeat(64);
 
-  assert.equal(await call('decapsulate', vector.ct), vector.ss);
-  assert.equal(...(await call('encapsulate', vector.pk)));
+  const secret = await call('decapsulate', vector.ct);
+  const [sent, received] = await call('encapsulate', vector.pk);
+
+  assert.equal(secret, vector.ss);
+  assert.equal(sent, received);
   await assert.rejects(call('decapsulate', withZeroPoint(vector.ct)));
   await assert.rejects(call('encapsulate', withZeroPoint(vector.pk)));
 });

@@ -5,7 +5,6 @@
  */
 import { x25519 } from '@noble/curves/ed25519.js';
 import { sha3_256, shake256 } from '@noble/hashes/sha3.js';
-import { randomBytes } from '@noble/hashes/utils.js';
 import { ml_kem768 } from '@noble/post-quantum/ml-kem.js';
 import { concat, unhex, utf8 } from '../../base/bytes';
 
@@ -16,6 +15,9 @@ const ML_KEM_SEED_BYTES = 64;
 /** WebCrypto imports no raw private keys. This is the header of RFC 8410. */
 const PKCS8_PREFIX = unhex('302e020100300506032b656e04220420');
 
+// oxlint-disable-next-line no-restricted-globals -- like the library, a KEM draws its own randomness
+const subtle = crypto.subtle as SubtleCrypto & SubtleKem;
+
 /** The result of X25519 for one side. */
 interface Agreement {
   readonly publicKey: Uint8Array;
@@ -23,7 +25,6 @@ interface Agreement {
 }
 
 async function agreeInWebCrypto(privateKey: Uint8Array, peer: Uint8Array): Promise<Agreement> {
-  const { subtle } = crypto;
   const own = await subtle.importKey('pkcs8', concat(PKCS8_PREFIX, privateKey), 'X25519', false, ['deriveBits']);
   const multiply = async (point: Uint8Array): Promise<Uint8Array> => {
     const other = await subtle.importKey('raw', point.slice(), 'X25519', true, []);
@@ -49,14 +50,12 @@ interface SubtleKem {
 }
 
 async function encapsulateInWebCrypto(publicKey: Uint8Array) {
-  const subtle = crypto.subtle as unknown as SubtleKem;
   const key = await subtle.importKey('raw-public', publicKey, ML_KEM, true, ['encapsulateBits']);
   const { sharedKey, ciphertext } = await subtle.encapsulateBits(ML_KEM, key);
   return { sharedSecret: new Uint8Array(sharedKey), cipherText: new Uint8Array(ciphertext) };
 }
 
 async function decapsulateInWebCrypto(cipherText: Uint8Array, seed: Uint8Array): Promise<Uint8Array> {
-  const subtle = crypto.subtle as unknown as SubtleKem;
   const key = await subtle.importKey('raw-seed', seed, ML_KEM, false, ['decapsulateBits']);
   return new Uint8Array(await subtle.decapsulateBits(ML_KEM, key, cipherText));
 }
@@ -66,7 +65,7 @@ const split = (bytes: Uint8Array) => [bytes.subarray(0, -X25519_BYTES), bytes.su
 
 export async function encapsulate(publicKey: Uint8Array) {
   const [pkM, pkX] = split(publicKey);
-  const { publicKey: ctX, secret: ssX } = await agree(randomBytes(X25519_BYTES), pkX);
+  const { publicKey: ctX, secret: ssX } = await agree(x25519.utils.randomSecretKey(), pkX);
   const { cipherText: ctM, sharedSecret: ssM } = await encapsulateInWebCrypto(pkM).catch(() =>
     ml_kem768.encapsulate(pkM),
   );
