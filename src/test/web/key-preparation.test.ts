@@ -1,12 +1,25 @@
 /** A new chat key is made while the user types, and its grants are posted together. */
 import assert from 'node:assert/strict';
 import { after, test, type TestContext } from 'node:test';
+import { MINUTE } from 'engine/base/time';
 import { GRANT } from 'engine/protocol/content';
 import { MAX_NAMED } from 'engine/protocol/records';
 import type { Chat, Parley } from 'model';
 import { joinAll } from './crowd';
-import { admin, allRecords, colleague, intercept, readableBy, type Request, rogue, sees } from './key-stories';
+import {
+  admin,
+  allRecords,
+  colleague,
+  intercept,
+  networkLink,
+  pass,
+  readableBy,
+  type Request,
+  rogue,
+  sees,
+} from './key-stories';
 import { addressOf, closeAll, dialog, openGroup, person, rowOf, say } from './people';
+import { joinQuietly } from './private-network';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -125,4 +138,23 @@ test('all grants are in flight together, and go on in small batches if that over
   assert.equal(begun, 2 * grants);
   assert.ok(peak < grants);
   assert.deepEqual(await readableBy(members.at(-1)!, id), ['hello']);
+});
+
+test('members without a public key cost a later text no request', async context => {
+  const ben = await colleague('Ben');
+  const id = await ben.groups.create('group', 'Patrons', [await joinQuietly(await networkLink())]);
+  const chat = await openGroup(ben, id);
+  await say(chat, 'hello');
+  await idle(ben);
+  await pass(MINUTE);
+  const requests = requestsOf(context, ben);
+
+  await type(ben, chat);
+  await say(chat, 'again');
+
+  await idle(ben);
+  assert.deepEqual(
+    requests.map(({ path }) => path),
+    [`/groups/${id}/messages`],
+  );
 });
