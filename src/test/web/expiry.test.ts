@@ -1,10 +1,15 @@
 /** What outlives the retention of a private node, and what must not. */
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { RENEWAL } from 'engine/protocol/content';
+import { base64 } from 'engine/base/bytes';
+import { entropyOf, secretOf } from 'engine/features/keys/words';
+import { DELETE, encodeContent, NOT_FOR_READING, RENEWAL } from 'engine/protocol/content';
 import { newKey } from 'engine/protocol/e2ee/chat-key';
+import { seal } from 'engine/protocol/e2ee/sealed';
+import { hlcAt, messageId } from 'engine/protocol/records';
+import { contentOfRecord } from 'engine/sync/post';
 import type { ChatId, MessageId, Parley } from 'model';
-import { postRecord, postSealed } from './dialogs';
+import { postGrant, postRecord, postSealed, writerOf } from './dialogs';
 import { env, random } from './environment';
 import {
   admin,
@@ -18,11 +23,13 @@ import {
   passDays,
   reopened,
   rogue,
+  rogueOf,
   sees,
   synced,
   withoutAdmin,
 } from './key-stories';
 import { addressOf, closeAll, closeTabs, loggedIn, openGroup, say } from './people';
+import { apiOf } from './private-network';
 import { eventually, until } from './wait.mjs';
 
 after(closeAll);
@@ -156,4 +163,47 @@ test('a key that is missing for good is sought once, and not asked for after its
     ['AA=='],
     'only the withdrawal',
   );
+});
+
+test('a removed key deletes nothing through renewals, even if its chat key comes later', async () => {
+  const [ben, eve] = [await colleague('Ben'), await rogue('Eve')];
+  const group = await admin.groups.create('group', 'Club', [addressOf(ben), eve.address], true);
+  const pin = await pinned(group, 'door 1111', ben);
+  await ben.opened.value!.edit(await idOf(ben, group, 'door 1111'), { text: 'door 2222' });
+  await say(ben.opened.value!, 'minutes');
+  const targets = [(await allRecords(group))[0]!.msg_id];
+  const { api, address: author } = await rogueOf(ben);
+  await (await admin.admin()).remove(author);
+
+  const key = newKey('0'.repeat(64), env.now(), false, random(32));
+  const sealed = seal(key, { chat: group, author }, encodeContent({ type: DELETE, targets }), random);
+  for (const change of [{ control: new Uint8Array(), erases: targets }, { control: sealed }]) {
+    const fields = { msg_type: NOT_FOR_READING, text: '', ...change };
+    const content = contentOfRecord(groupAt(group), fields);
+    const { ts, node: origin, sig, sig_version } = await api.prepare('POST', '/', {}, 'message', content);
+    const signed = { msg_id: messageId(author, ts, content), author, ts, hlc: hlcAt(ts), origin, sig, sig_version };
+    const text = JSON.stringify({
+      ...fields,
+      ...signed,
+      control: base64(fields.control),
+      chat_id: group,
+      kind: 'group',
+    });
+    await postRecord(eve.api, groupAt(group), {
+      msg_type: RENEWAL,
+      text,
+      control: new Uint8Array(),
+      to: [addressOfPin(pin)],
+    });
+  }
+  await passDays(200);
+  const reader = writerOf(await apiOf(admin, node), secretOf(entropyOf((await admin.account.words()).first!)));
+  await postGrant(eve, groupAt(group), key.bytes, [reader]);
+  await postSealed(eve, groupAt(group), key, 'opened');
+  await passDays(200);
+
+  await sees(admin, group, 'door 2222,pins,minutes,opened');
+  const mara = await addNewcomer(group);
+  await seesPins(mara, group, 'Ben: door 2222');
+  await closeTabs(mara);
 });

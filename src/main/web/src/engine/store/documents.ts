@@ -429,6 +429,8 @@ export interface Message {
   readonly shared?: boolean | undefined;
   /** The time at which its author has asked nodes and devices to erase it. */
   readonly until?: Time | undefined;
+  /** Set until it is decrypted, if it came in a renewal. It must then be one of these pins, or an edit of one. */
+  readonly renewedPins?: readonly MessageId[] | undefined;
   /** See `Posted.isErasure`. */
   readonly isErasure?: boolean | undefined;
   /** When it arrived, if this device had shown its part of the chat as complete before. */

@@ -6,7 +6,7 @@ import type { ChatId, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
 import { chunks } from '../base/lists';
 import { pacer } from '../base/pace';
-import { KEY_REQUEST, SHARED } from '../protocol/content';
+import { contentIn, EDIT, KEY_REQUEST, NOT_FOR_READING, SHARED } from '../protocol/content';
 import { orderOf } from '../protocol/cursors';
 import { mayRespond } from '../protocol/group';
 import { timeOf } from '../protocol/records';
@@ -27,11 +27,22 @@ import type { Session } from './session';
 /** How many stored messages are decrypted in one transaction. */
 const OPENED_AT_ONCE = 500;
 
-export interface IngestOptions extends Pick<Along, 'edit' | 'cursor'>, Pick<Listing, 'range'> {
+export interface IngestOptions
+  extends Pick<Along, 'edit' | 'cursor'>, Pick<Listing, 'range'>, Pick<Message, 'renewedPins'> {
   readonly pause?: () => Promise<void>;
 }
 
 const positionOf = ({ hlc, msg_id: id }: WireMessage): string => orderOf({ hlc, id });
+
+/** No node has admitted the record in a renewal, so a removed key could have signed it, for example as a delete. */
+function restrictRenewed(message: Message): Message {
+  if (!message.renewedPins || message.closed === 'waiting') return message;
+  const { renewedPins, ...opened } = message;
+  const content = opened.closed ? undefined : contentIn(opened);
+  if (renewedPins.includes(content?.type === EDIT ? content.target : opened.id)) return opened;
+  const { id, author, ts, hlc, encrypted } = opened;
+  return { id, author, ts, hlc, encrypted, type: NOT_FOR_READING, text: '', control: '', closed: 'damaged' };
+}
 
 export class Ingest {
   readonly undecrypted: Undecrypted;
@@ -58,7 +69,7 @@ export class Ingest {
   async take(
     id: ChatId,
     wires: readonly WireMessage[],
-    { range, pause = pacer(this.session.env), ...along }: IngestOptions = {},
+    { range, renewedPins, pause = pacer(this.session.env), ...along }: IngestOptions = {},
   ): Promise<Message[]> {
     const chat = this.tables.chat.at(id).peek()!;
     const grants = wires.filter(({ to }) => to);
@@ -71,7 +82,8 @@ export class Ingest {
     const news = listed.filter(wire => !known.has(positionOf(wire)));
     const genuine = await this.reader.verify(chat, news, pause);
     if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
-    const valid = await this.reader.open(chat, genuine, pause);
+    const opened = await this.reader.open(chat, genuine, pause);
+    const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
     const invalid = range ? news.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
     const own = genuine.filter(
       ({ author, ts }) => author === this.session.self && ts > this.session.env.now() - HAND_BACK_MS,
@@ -98,12 +110,7 @@ export class Ingest {
         stored.flatMap(message => (message?.closed ? message : [])),
       );
       const closed = new Set(opened.filter(({ closed }) => closed === 'waiting').map(message => message.id));
-      added.push(
-        ...(await this.store(
-          chat,
-          opened.filter(message => !closed.has(message.id)),
-        )),
-      );
+      added.push(...(await this.store(chat, opened.filter(message => !closed.has(message.id)).map(restrictRenewed))));
       this.undecrypted.remove(
         id,
         some.filter(one => !closed.has(one.id)),

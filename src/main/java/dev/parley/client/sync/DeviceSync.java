@@ -145,8 +145,12 @@ public final class DeviceSync {
 
   /** Stores the renewals of a pinned text. Sync the group first: a later message may delete it. */
   public void fetchRenewals(Hash group, Hash pin) {
-    ingest.take(
-        new Recipient.Group(group), Renewals.fetch(plain, group, pin, cutoffMs()), stored -> {});
+    Recipient chat = new Recipient.Group(group);
+    List<Message> records = Renewals.fetch(plain, group, pin, cutoffMs());
+    if (!records.isEmpty()) {
+      ingest.takeOpened(
+          chat, Renewals.textAndEdits(pin, await(client.openAll(chat, records))), stored -> {});
+    }
   }
 
   GroupState readGroup(Recipient group) {

@@ -9,6 +9,7 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Content;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
@@ -66,6 +67,21 @@ final class Renewals {
                         || record.author().equals(text.author())
                             && record.type() != Content.Type.TEXT.number())
             .toList();
+  }
+
+  /**
+   * Keeps the pinned text and its edits. No node has admitted the record in a renewal, so a removed
+   * key could have signed it, for example as a delete.
+   */
+  static List<ReadMessage> textAndEdits(Hash pin, List<ReadMessage> renewed) {
+    return renewed.stream()
+        .filter(
+            read ->
+                read.record().key().equals(pin)
+                    || read.record().directive().erases().isEmpty()
+                        && read.content() instanceof Content.Edit edit
+                        && edit.target().equals(pin))
+        .toList();
   }
 
   private static Optional<Message> recordIn(Message renewal) {

@@ -59,7 +59,10 @@ export class PinRenewer {
     const copies = new Map<Pin, Copy[]>();
     for (const pin of pins) copies.set(pin, await this.renewals.of(pin.id, (await this.stored(pin))?.author));
     const records = [...copies.values()].flat().map(({ record }) => record);
-    await ingest.take(id, records);
+    // The HLC timestamp of a copy is not signed, so a copy replaces no stored message.
+    const news: WireMessage[] = [];
+    for (const record of records) if (!(await this.stored({ id: record.msg_id }))) news.push(record);
+    await ingest.take(id, news, { renewedPins: pins.map(pin => pin.id) });
     const state = await this.stateOf(pins);
 
     const [current, expired]: [WireMessage[], MessageId[]] = [[], []];
@@ -76,7 +79,7 @@ export class PinRenewer {
     await session.store.tables.chat.change(id, old => old && { ...old, pinCheck });
   }
 
-  private stored({ id }: Pin): Promise<Message | undefined> {
+  private stored({ id }: Pick<Pin, 'id'>): Promise<Message | undefined> {
     const { db, tables } = this.parts.session.store;
     return db.message(tables.chat.numberOf(this.chat.id)!, id);
   }
