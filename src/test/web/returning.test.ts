@@ -115,3 +115,35 @@ test('a node that calls a member removed does not make her give up her account',
 
   assert.deepEqual([joins, addressOf(ida)], [2, address]);
 });
+
+test('the key of an unfinished return, once removed, is used neither for a return nor for a lock-out', async ({
+  mock,
+}) => {
+  const jo = await member('Jo');
+  const realFetch = fetch;
+  const failToReturn = async (): Promise<void> => {
+    await remove(jo);
+    const code = codeOf(await ada.links.forPerson());
+    let stranded = '';
+    const losing = mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
+      const response = await realFetch(...request);
+      if (!response.ok || !response.url.includes('/join')) return response;
+      stranded = new Headers(request[1]!.headers).get('X-User')!;
+      throw new TypeError('offline');
+    });
+    await assert.rejects(jo.joining.join(code), /offline/);
+    losing.mock.restore();
+    await admin.remove(stranded);
+  };
+
+  await failToReturn();
+  await jo.joining.join(codeOf(await ada.links.forPerson()));
+  await isListed(jo, 'Jo');
+
+  await failToReturn();
+  const old = addressOf(jo);
+  await admin.setRole(old, 'member');
+  await jo.lostDevice.lockOut();
+  await until(() => jo.me.value && addressOf(jo) !== old, 'the new key');
+  await isListed(jo, 'Jo');
+});

@@ -170,7 +170,7 @@ export class Joiner {
   }
 
   /** Sends the join. A newcomer gets an account only after it has succeeded. */
-  private async enter(asLink: Api, offer: Offer, name: string): Promise<void> {
+  private async enter(asLink: Api, offer: Offer, name: string, isRetry = false): Promise<void> {
     const { user, tables } = this;
     const attempt = await tables.joining.change('current', old => ({
       ...(!user && { ...old, entropy: old?.entropy ?? hex(newEntropy(this.device.env.random)) }),
@@ -188,6 +188,10 @@ export class Joiner {
     } catch (e) {
       if (user && !plan && !offer.replaces && hasEnded(e) && e.members['may_return'] === true)
         return this.enter(asLink, { ...offer, returning: user.session.self }, name);
+      // An admin has removed the key of an earlier, unfinished attempt.
+      const isKeyRemoved = hasEnded(e) && e.members['reason'] === 'removed';
+      if (lockOut && isReturn && isKeyRemoved && !isRetry && (await lockOut.discardPlan(user.session)))
+        return this.enter(asLink, offer, name, true);
       // The key stays for the next link: the roster may have taken it before the group refused it.
       if (hasEnded(e) || isUnknown(e))
         await tables.joining.change('current', old => ({ ...old, link: undefined, offer: undefined }));

@@ -55,6 +55,14 @@ async function plan(session: Session, byLink: boolean): Promise<LockOutPlan> {
   return account.lockOut;
 }
 
+/** Discards the new key of an unfinished join. Returns false if there is none, or if it is the admin of a group. */
+export async function discardPlan(session: Session): Promise<boolean> {
+  const stored = await planOf(session);
+  if (!stored?.byLink || Object.values(stored.groups).includes('admin')) return false;
+  await session.store.tables.account.change('me', old => old && { ...old, lockOut: undefined });
+  return true;
+}
+
 export interface LockOutParts {
   readonly session: Session;
   readonly network: NetworkState;
@@ -67,6 +75,8 @@ export function lockOut(parts: LockOutParts): Promise<void> {
     const known = await planOf(parts.session);
     if (!known || known.byLink) {
       await requireAllowed(parts);
+      // An admin may have removed the key that an unfinished return has left in the roster.
+      await discardPlan(parts.session);
       await plan(parts.session, false);
     }
     await resume(parts);
