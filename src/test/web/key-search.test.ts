@@ -27,3 +27,9 @@ test('a new round reads old grants again, until a search has failed a week after
 test('a search that was dated by a clock that was ahead is forgotten', () => {
   assert.equal(search(search(failed, '2', 900).outcome(lost), '3', 110).since(lost), 69 * DAY);
 });
+
+test('a new message that names an old key does not end the search for older messages', () => {
+  const older = [...lost, { keyId: 'lost', hlc: hlcAt(40 * DAY) }];
+  assert.equal(search(failed, '1', 100).since(older), 9 * DAY);
+  assert.equal(search(search(failed, '1', 100).outcome(older), '1', 100).since(older), Infinity);
+});

@@ -317,6 +317,8 @@ export interface FailedSearch {
   /** A hash of the secret with which the grants were opened. */
   readonly secretHash: string;
   readonly round: string;
+  /** The time from which on the grants were read. */
+  readonly since: Time;
   /** When all of these keys were sought for the first time, and for the last time. */
   readonly first: Time;
   readonly last: Time;

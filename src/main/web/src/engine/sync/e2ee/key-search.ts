@@ -12,6 +12,8 @@ const MAX_KEYS = 1_024;
 
 type Sought = Pick<Waiting, 'keyId' | 'hlc'>;
 
+const earliestGrantFor = ({ hlc }: Sought): Time => timeOf(hlc) - (MAX_AGE_DAYS + 1) * DAY;
+
 export class KeySearch {
   private readonly previous: FailedSearch | undefined;
   private readonly failed: ReadonlySet<string>;
@@ -31,14 +33,19 @@ export class KeySearch {
     return messages.reduce((earliest, message) => Math.min(earliest, this.sinceFor(message)), Infinity);
   }
 
-  private sinceFor({ keyId, hlc }: Sought): Time {
+  /** Any member can name an old key in a new message. The short search for that message does not cover older ones. */
+  private hasFailed(message: Sought): boolean {
+    return this.failed.has(message.keyId) && earliestGrantFor(message) >= this.previous!.since;
+  }
+
+  private sinceFor(message: Sought): Time {
     const { previous } = this;
-    if (previous && this.failed.has(keyId)) {
+    if (previous && this.hasFailed(message)) {
       // Within a round, events bring every new grant.
       if (previous.round === this.round) return Infinity;
       if (previous.last - previous.first > LATE_GRANTS_MS) return previous.last - DAY;
     }
-    return timeOf(hlc) - (MAX_AGE_DAYS + 1) * DAY;
+    return earliestGrantFor(message);
   }
 
   /** What to store when the keys of these messages were not found. It is the previous value if nothing is new. */
@@ -46,8 +53,9 @@ export class KeySearch {
     const { previous, secretHash, round, now } = this;
     const keyIds = [...new Set(messages.map(({ keyId }) => keyId))].slice(0, MAX_KEYS);
     if (keyIds.length === 0) return undefined;
-    if (!previous || keyIds.some(id => !this.failed.has(id)))
-      return { keyIds, secretHash, round, first: now, last: now };
+    const since = messages.reduce((earliest, message) => Math.min(earliest, earliestGrantFor(message)), Infinity);
+    if (!previous || since < previous.since || keyIds.some(id => !this.failed.has(id)))
+      return { keyIds, secretHash, round, since, first: now, last: now };
     return previous.round === round ? previous : { ...previous, keyIds, round, last: now };
   }
 }
