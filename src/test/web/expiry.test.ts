@@ -77,7 +77,9 @@ test('a pin outlives its records as last edited, whatever forgeries a member ren
 
   for (const days of [200, 200]) await passDays(days);
   assert.deepEqual(await allRecords(group), []);
-  for (const junk of ['{', 'null', '{}', JSON.stringify({ ...text, control: edit!.control })])
+  // JSON escapes these characters, so the listing has 20 MB.
+  const flood = Array<string>(110).fill('\x01'.repeat(30_000));
+  for (const junk of [...flood, '{', 'null', '{}', JSON.stringify({ ...text, control: edit!.control })])
     await postRecord(eve.api, groupAt(group), {
       msg_type: RENEWAL,
       text: junk,

@@ -7,7 +7,6 @@ import dev.parley.client.AnswerReader;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
@@ -17,9 +16,12 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads renewals: copies of the signed records of a pinned text and of its last edit. */
 final class Renewals {
@@ -27,10 +29,15 @@ final class Renewals {
   private static final int TYPE = 20;
   private static final int PAGE = 50;
 
-  /** Any member can post junk renewals, and a hostile node could send pages for ever. */
-  private static final int MAX_PAGES = 200;
+  /**
+   * A hostile node could send pages for ever. Within the default quota, no member fills so many.
+   */
+  private static final int MAX_PAGES = 50_000;
 
+  /** The most that is kept of one pin's renewals. Only its author's records count towards this. */
   private static final int MAX_BYTES = 16_000_000;
+
+  private static final int RECORD_BYTES = 512;
 
   private Renewals() {}
 
@@ -44,29 +51,42 @@ final class Renewals {
         MessageFilter.latest(PAGE)
             .withTimeRange(cutoffMs, Long.MAX_VALUE)
             .addressedTo(Address.of(Arrays.copyOf(pin.view(), Address.LENGTH)));
-    Map<Hash, Message> records = new HashMap<>();
-    long bytes = 0;
-    for (int pages = 0; pages < MAX_PAGES && bytes < MAX_BYTES; pages++) {
-      MessagePageImpl page = await(client.recordPage(new Recipient.Group(group), filter));
-      for (Message renewal : page.records()) {
-        bytes += renewal.contentBytes();
-        recordIn(renewal).ifPresent(record -> records.put(record.key(), record));
-      }
-      if (page.next() == null) {
-        break;
-      }
-      filter = filter.next(page.next());
+    Message text =
+        records(client, group, filter)
+            .filter(record -> record.key().equals(pin))
+            .findFirst()
+            .orElse(null);
+    if (text == null) {
+      return List.of();
     }
-    Message text = records.get(pin);
-    return text == null
-        ? List.of()
-        : records.values().stream()
-            .filter(
-                record ->
-                    record.key().equals(pin)
-                        || record.author().equals(text.author())
-                            && record.type() != Content.Type.TEXT.number())
-            .toList();
+    Map<Hash, Message> found = new HashMap<>(Map.of(pin, text));
+    long bytes = 0;
+    for (Iterator<Message> all = records(client, group, filter).iterator();
+        all.hasNext() && bytes < MAX_BYTES; ) {
+      Message record = all.next();
+      boolean isChange =
+          record.author().equals(text.author()) && record.type() != Content.Type.TEXT.number();
+      if (isChange && found.putIfAbsent(record.key(), record) == null) {
+        bytes += record.contentBytes() + RECORD_BYTES;
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  /** Fetches the pages lazily, since any member can bury the real renewals under junk. */
+  private static Stream<Message> records(
+      ParleyClientImpl client, Hash group, MessageFilter filter) {
+    Recipient chat = new Recipient.Group(group);
+    return Stream.iterate(
+            await(client.recordPage(chat, filter)),
+            Objects::nonNull,
+            page ->
+                page.next() == null
+                    ? null
+                    : await(client.recordPage(chat, filter.next(page.next()))))
+        .limit(MAX_PAGES)
+        .flatMap(page -> page.records().stream())
+        .flatMap(renewal -> recordIn(renewal).stream());
   }
 
   /**

@@ -1,9 +1,9 @@
 /** Reads and posts renewals: copies of the signed records of a pinned text and of its last edit. */
 import type { Address, MessageId, Time } from '../../../model';
 import { fromJson } from '../../base/bytes';
-import { keepValid, pacer } from '../../base/pace';
+import { keepValid } from '../../base/pace';
 import { EDIT, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
-import { isCursor } from '../../protocol/cursors';
+import { isBefore, isCursor } from '../../protocol/cursors';
 import { pathOf } from '../../protocol/records';
 import { checkMessage, require, signedMessageOf, type WireMessage } from '../../protocol/wire';
 import { IN_TRANSIT_MS } from '../../store/chat-state';
@@ -13,9 +13,9 @@ import { postUnshown } from '../../sync/post';
 import type { Session } from '../../sync/session';
 
 const PAGE = 50;
-/** Any member can post junk renewals, and a hostile node could send pages for ever. */
-const MAX_PAGES = 200;
+/** The most that is kept of one pin's renewals. Only the records of its author count towards this. */
 const MAX_BYTES = 16_000_000;
+const RECORD_BYTES = 512;
 
 /** A signed record that the node has, and when the node got its newest copy. */
 export interface Copy {
@@ -37,28 +37,48 @@ export class Renewals {
    * @param author if the device has the text
    */
   async of(pin: MessageId, author: Address | undefined): Promise<Copy[]> {
-    const { env, self } = this.session;
+    author ??= await this.authorOf(pin);
+    if (!author) return [];
     const copies = new Map<MessageId, Copy>();
-    const take = (renewal: WireMessage): void => {
-      checkMessage(renewal, self);
-      require(renewal.msg_type === RENEWAL, 'a renewal');
-      const record = this.verified(fromJson(renewal.text));
-      if (!copies.has(record.msg_id)) copies.set(record.msg_id, { record, posted: renewal.ts });
-    };
+    let bytes = 0;
+    for await (const copy of this.copiesFor(pin)) {
+      const { msg_id: id, msg_type: type, text, control = '' } = copy.record;
+      const isChange = copy.record.author === author && (type === NOT_FOR_READING || type === EDIT);
+      if (copies.has(id) || !(id === pin || (isChange && bytes < MAX_BYTES))) continue;
+      copies.set(id, copy);
+      bytes += text.length + control.length + RECORD_BYTES;
+    }
+    return [...copies.values()];
+  }
+
+  private async authorOf(pin: MessageId): Promise<Address | undefined> {
+    for await (const { record } of this.copiesFor(pin)) if (record.msg_id === pin) return record.author;
+    return undefined;
+  }
+
+  /** The verified records in the renewals of a pin, the newest copy first. */
+  private async *copiesFor(pin: MessageId): AsyncGenerator<Copy> {
+    const { env, self } = this.session;
     // A renewal from before the cutoff could have outlived the delete of its text.
-    await keepValid(env, await this.list(`to=${addressOf(pin)}&from_ts=${cutoffOf(this.session)}`), take, pacer(env));
-    const text = copies.get(pin);
-    const changes = [...copies.values()]
-      .filter(({ record }) => record.author === (text?.record.author ?? author))
-      .filter(({ record }) => record.msg_type === NOT_FOR_READING || record.msg_type === EDIT);
-    return text ? [text, ...changes] : changes;
+    for await (const page of this.pages(`to=${addressOf(pin)}&from_ts=${cutoffOf(this.session)}`)) {
+      const copies: Copy[] = [];
+      await keepValid(env, page, renewal => {
+        require(renewal.msg_type === RENEWAL, 'a renewal');
+        const record = this.verified(fromJson(renewal.text));
+        checkMessage(renewal, self);
+        copies.push({ record, posted: renewal.ts });
+      });
+      yield* copies;
+    }
   }
 
   /** Fetches a record from its own place in the chat, since devices store no signatures of others. */
   async original({ id, ts }: Pick<Message, 'id' | 'ts'>): Promise<Copy | undefined> {
-    const around = await this.list(`from_ts=${Math.max(0, ts - IN_TRANSIT_MS)}&to_ts=${ts + IN_TRANSIT_MS}`);
-    const record = around.find(({ msg_id }) => msg_id === id);
-    return record && { record: this.verified(record), posted: record.ts };
+    for await (const page of this.pages(`from_ts=${Math.max(0, ts - IN_TRANSIT_MS)}&to_ts=${ts + IN_TRANSIT_MS}`)) {
+      const record = page.find(({ msg_id }) => msg_id === id);
+      if (record) return { record: this.verified(record), posted: record.ts };
+    }
+    return undefined;
   }
 
   async post(pin: MessageId, record: WireMessage): Promise<void> {
@@ -72,19 +92,17 @@ export class Renewals {
     return signedMessageOf(record);
   }
 
-  /** Lists messages of the chat, the newest first. */
-  private async list(filter: string): Promise<WireMessage[]> {
-    const all: WireMessage[] = [];
-    for (let [pages, bytes, after] = [0, 0, '']; pages < MAX_PAGES && bytes < MAX_BYTES; pages++) {
+  /** Lists messages of the chat, the newest first. With a limit on pages, any member could bury a pin under junk. */
+  private async *pages(filter: string): AsyncGenerator<WireMessage[]> {
+    for (let after: string | undefined; ;) {
       const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: unknown }>(
-        `${pathOf(this.chat)}/messages?${filter}&limit=${PAGE}${after}`,
+        `${pathOf(this.chat)}/messages?${filter}&limit=${PAGE}${after ? `&after=${after}` : ''}`,
       );
       require(Array.isArray(messages) && messages.length <= 2 * PAGE, 'a page of messages');
-      all.push(...messages);
-      bytes += JSON.stringify(messages).length;
-      if (!isCursor(next)) break;
-      after = `&after=${next}`;
+      yield messages;
+      if (!isCursor(next)) return;
+      require(isBefore(next, after), 'a cursor out of order');
+      after = next;
     }
-    return all;
   }
 }

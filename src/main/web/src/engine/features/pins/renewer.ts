@@ -67,11 +67,9 @@ export class PinRenewer {
 
     const [current, expired]: [WireMessage[], MessageId[]] = [[], []];
     for (const pin of pins) {
-      for (const wanted of await this.recordsToKeep(pin)) {
-        const record = await this.renew(pin, wanted, copies.get(pin)!);
-        if (record) current.push(record);
-        else expired.push(pin.id);
-      }
+      const kept = await this.renew(pin, copies.get(pin)!);
+      if (kept) current.push(...kept);
+      else expired.push(pin.id);
     }
     await this.grantToSelf(current);
     await this.unpinErased(pins);
@@ -102,11 +100,21 @@ export class PinRenewer {
     return [pin, ...edits].map(({ id, ts }) => ({ id, ts }));
   }
 
-  /** Posts a new copy of a record if the newest is old. Returns the record, unless the node no longer has it. */
-  private async renew(pin: Pin, wanted: Pin, copies: readonly Copy[]): Promise<WireMessage | undefined> {
-    const copy = copies.find(({ record }) => record.msg_id === wanted.id) ?? (await this.renewals.original(wanted));
-    if (copy && copy.posted < this.dueBefore && this.mayPost) await this.renewals.post(pin.id, copy.record);
-    return copy?.record;
+  /**
+   * Renews a text and then its last edit, so that no outdated wording outlives the edit. Returns these records, or
+   * undefined if the node no longer has one of them.
+   */
+  private async renew(pin: Pin, renewed: readonly Copy[]): Promise<WireMessage[] | undefined> {
+    const copies: Copy[] = [];
+    for (const wanted of await this.recordsToKeep(pin)) {
+      const copy = renewed.find(({ record }) => record.msg_id === wanted.id) ?? (await this.renewals.original(wanted));
+      if (!copy) return undefined;
+      copies.push(copy);
+    }
+    const records = copies.map(({ record }) => record);
+    if (this.mayPost && copies.some(({ posted }) => posted < this.dueBefore))
+      for (const record of records) await this.renewals.post(pin.id, record);
+    return records;
   }
 
   private get mayPost(): boolean {
