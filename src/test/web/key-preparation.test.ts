@@ -55,7 +55,11 @@ test('typing makes one key, and the text then takes one request', async context 
 
   await say(chat, 'hello');
 
-  assert.equal(requests.length, 1);
+  // The admin's page may still be catching up with Ben's join of the network.
+  assert.deepEqual(
+    requests.map(({ path }) => path).filter(path => path.includes(id)),
+    [`/groups/${id}/messages`],
+  );
   assert.equal(await grantsIn(chat), 1);
   await sees(ben, id, 'hello');
 });
