@@ -17,7 +17,9 @@ import org.rocksdb.RocksDBException;
 final class Migrations {
 
   static final List<Migration> ALL =
-      List.of(new Migration(10, "resolve all groups again", Migrations::resolveGroups));
+      List.of(
+          new Migration(10, "resolve all groups again", Migrations::resolveGroups),
+          new Migration(11, "index the bans of the roster", Migrations::scheduleReplays));
 
   private static final byte[] EMPTY = {};
 
@@ -29,7 +31,7 @@ final class Migrations {
   private static void resolveGroups(MigratingDatabase database) throws RocksDBException {
     byte opForm = 0;
     byte rosterAddForm = 23;
-    database.forEach("chats_meta", (chat, row) -> database.put("replays", chat, EMPTY));
+    scheduleReplays(database);
     database.forEach(
         "members",
         (key, value) -> {
@@ -47,5 +49,10 @@ final class Migrations {
             database.put("members", index.array(), EMPTY);
           }
         });
+  }
+
+  /** Makes the next start derive the rows of all groups from their ops. */
+  private static void scheduleReplays(MigratingDatabase database) throws RocksDBException {
+    database.forEach("chats_meta", (chat, row) -> database.put("replays", chat, EMPTY));
   }
 }
