@@ -7,7 +7,7 @@ import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { type ChatKey, keyId, newKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, MAX_SEEN } from 'engine/protocol/e2ee/grant';
 import { sealBox } from 'engine/protocol/e2ee/hpke';
-import { dialogId, groupId, MAX_NAMED, pathOf } from 'engine/protocol/records';
+import { dialogId, groupId, MAX_NAMED, pathOf, readContent } from 'engine/protocol/records';
 import { keyChangesOf } from 'engine/protocol/rules/key-changes';
 import { resolved } from 'engine/protocol/rules/resolve';
 import type { WireMessage, WireOp } from 'engine/protocol/wire';
@@ -89,7 +89,7 @@ export class Club {
 
   /**
    * Adds what a node holds after three years: all ops, and the grants and texts of the last year. Their timestamps are
-   * those of today. Returns the last text of each chat.
+   * those of today, and the user has read them. Returns the last text of each chat.
    */
   async age(texts: number): Promise<string[]> {
     const everybody = this.rooms[0]!.members;
@@ -103,7 +103,11 @@ export class Club {
     }
     for (let period = 1; ; period++) {
       while (this.replaced < everybody.length * TURNOVER * (2 + period / GROUP_KEYS)) await this.replaceMember();
-      if (period === GROUP_KEYS) return this.talk(texts / GROUP_KEYS);
+      if (period === GROUP_KEYS) {
+        const last = await this.talk(texts / GROUP_KEYS);
+        for (const room of this.rooms) await this.markRead(room);
+        return last;
+      }
       const areDialogsDue = period % Math.ceil(GROUP_KEYS / (DIALOG_KEYS - 1)) === 1;
       for (const room of this.rooms) if (!room.chat.peer || areDialogsDue) await this.makeKey(room);
       await this.chatter(texts / GROUP_KEYS);
@@ -155,6 +159,14 @@ export class Club {
     const { chat, members } = this.rooms[0]!;
     const { messages } = await members[0]!.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=200`);
     return Array.from({ length: count }, (_, i) => messages[i % messages.length]!);
+  }
+
+  /** A chat with many unread texts would open at the first of them, not at its newest page. */
+  private async markRead({ chat, members }: Room): Promise<void> {
+    const { api } = members[0]!;
+    const path = `${pathOf(chat.peer ? { ...chat, peer: members[1]!.address } : chat)}/messages`;
+    const position = (await api.get<{ messages: WireMessage[] }>(`${path}?limit=1`)).messages[0]!.hlc;
+    await api.write(await api.prepare('POST', `${path}/read`, { position }, 'read', readContent(chat.id, position)));
   }
 
   private async chatter(texts: number): Promise<void> {

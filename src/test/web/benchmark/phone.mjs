@@ -19,7 +19,7 @@ const RENDERER = '--type=renderer';
 const BROWSER_UI = /--top-chrome-webui|--type=gpu-process/;
 
 /** Runs in the page before its own script. Playwright's waits would poll, which is late and costs the page CPU time. */
-function watchPage() {
+function watchPage(timeoutMs) {
   window.longTasks = [];
   new PerformanceObserver(list =>
     window.longTasks.push(
@@ -27,7 +27,8 @@ function watchPage() {
     ),
   ).observe({ type: 'longtask' });
   window.shows = (selector, texts) =>
-    new Promise(resolve => {
+    new Promise((resolve, reject) => {
+      setTimeout(() => reject(new Error(`${selector} does not show: ${texts.join(' | ')}`)), timeoutMs);
       const check = () => {
         const shown = [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
         if (!texts.every(text => shown.some(one => one.includes(text)))) return;
@@ -78,7 +79,7 @@ export class Phone {
     const browser = onDisk(this.profile, ['--ignore-certificate-errors']);
     this.page = await openPage(browser, 'about:blank', { phone: true });
     this.page.setDefaultTimeout(TIMEOUT_MS);
-    await this.page.addInitScript(watchPage);
+    await this.page.addInitScript(watchPage, TIMEOUT_MS);
     this.#devTools = await this.page.context().newCDPSession(this.page);
     await this.#devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
     if (this.link.countsTrips) void this.#makeRoundTrips(this.page);
