@@ -216,3 +216,17 @@ test('a newcomer can write 4 round trips after "Join", and is live after 5', asy
   await roundTrip(NETWORK, /^PUT \/identity/);
   await until(() => nora.connection.value.state === 'live', 'the connection');
 });
+
+test('a newcomer who writes at once downloads the identity of a member only once', async ({ mock }) => {
+  await closeTabs(ada);
+  const requests = mock.method(globalThis, 'fetch').mock;
+  const nora = await firstScreen();
+
+  await nora.joining.join(codeOf({ url: link }), 'Nora');
+  await say(await openGroup(nora, group), 'Hello');
+
+  const downloaded = requests.calls
+    .filter(({ arguments: [url] }) => String(url).endsWith('/identities'))
+    .flatMap(({ arguments: [, init] }) => JSON.parse(init!.body as string).addresses);
+  assert.equal(downloaded.filter(address => address === club.admin.address).length, 1);
+});

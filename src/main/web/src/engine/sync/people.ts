@@ -57,6 +57,9 @@ export class People {
     return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
   });
 
+  /** The downloads in progress, with the people that each asks for. */
+  private readonly downloads = new Map<Promise<void>, ReadonlySet<Address>>();
+
   private readonly nickname = computedFor(address => this.session.store.tables.person.get(address)?.nickname);
   private readonly chosenName = computedFor(
     address => this.nickname(address).value ?? nameOf(this.identity(address).value),
@@ -218,10 +221,25 @@ export class People {
    * others.
    */
   async askAll(addresses: readonly Address[], maxAge = DAY): Promise<void> {
-    const old = [...new Set(addresses)].filter(address => !this.isFresh(address, maxAge));
+    const stale = (): Address[] => [...new Set(addresses)].filter(address => !this.isFresh(address, maxAge));
+    const inFlight = maxAge > 0 ? this.downloadsOf(stale()) : [];
+    if (inFlight.length > 0) await Promise.allSettled(inFlight);
+    const wanted = stale();
+    const download = this.fetchAll(wanted);
+    this.downloads.set(download, new Set(wanted));
+    await download.finally(() => this.downloads.delete(download));
+  }
+
+  /** Waiting for these saves downloading and verifying the same identities twice. */
+  private downloadsOf(addresses: readonly Address[]): Promise<void>[] {
+    return [...this.downloads].flatMap(([download, wanted]) =>
+      addresses.some(one => wanted.has(one)) ? download : [],
+    );
+  }
+
+  private async fetchAll(addresses: readonly Address[]): Promise<void> {
     let valid = true;
-    for (let from = 0; from < old.length; from += BATCH)
-      valid = (await this.fetchBatch(old.slice(from, from + BATCH))) && valid;
+    for (const batch of chunks(addresses, BATCH)) valid = (await this.fetchBatch(batch)) && valid;
     if (!valid) throw new Malformed('an invalid identity');
   }
 
@@ -236,6 +254,7 @@ export class People {
 
   /** Fetches the newest identities in one round trip, and stores only those that have changed and are valid. */
   async refresh(addresses: readonly Address[]): Promise<void> {
+    await Promise.allSettled(this.downloadsOf(addresses));
     await Promise.all(chunks(addresses, BATCH).map(async batch => this.learnAll(await this.fetchNewer(batch), true)));
   }
 

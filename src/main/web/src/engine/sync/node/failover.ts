@@ -197,7 +197,8 @@ export class Failover {
   private async askIfRenamed(listed: string): Promise<void> {
     const { api } = this.session;
     if (api.isAway || !api.base.startsWith('https:') || api.base.startsWith(listed)) return;
-    await this.learnNewUrl(await api.node(true));
+    // A refresh through the session's own client would delay all of its requests by a round trip.
+    await this.learnNewUrl(await new Api(api.env, api.base, api.signer, undefined, this.end).node());
   }
 
   /** Only the page's own node is believed, for the user's keys go to that URL in a move. */
