@@ -164,6 +164,12 @@ final class VerifiedGroups {
     return entry == null ? disk.state(chat) : entry.ops.group().state();
   }
 
+  /** Resolves the ops that the device has, incrementally if they are in memory. It asks no node. */
+  VerifiedGroup knownGroup(Hash chat) {
+    Entry entry = memory.get(chat);
+    return entry == null ? VerifiedGroup.of(disk.read(chat), ResolvedOps.NONE) : entry.ops.group();
+  }
+
   /** The ops that the device has. It asks no node. */
   History known(Hash chat) {
     Entry entry = memory.get(chat);

@@ -93,10 +93,10 @@ final class VerifiedRoster {
    */
   private synchronized void applyStoredOps() {
     Hash network = network();
-    List<MemberOp> ops = network == null ? List.of() : groups.known(network).ops();
-    if (ops.size() > known.roster().ops().size()) {
-      known =
-          new Known(network, null, Roster.of(ops, GroupState.of(ops)).at(known.roster().cursor()));
+    if (network != null && groups.known(network).ops().size() > known.roster().ops().size()) {
+      VerifiedGroup stored = groups.knownGroup(network);
+      Roster roster = Roster.of(stored.history().ops(), stored.state());
+      known = new Known(network, null, roster.at(known.roster().cursor()));
     }
   }
 
