@@ -345,9 +345,9 @@ public final class EncryptedClient {
     return procedures.call(() -> read(with, messages).all());
   }
 
-  /** Decrypts a message that this device has just sent. It blocks, but asks no node. */
-  public ReadMessage openOwn(Message message) {
-    return reader.readOwn(message);
+  /** Decrypts a message with the keys that this device has. It blocks, but asks no node. */
+  public ReadMessage openOffline(Message message) {
+    return reader.readOffline(message);
   }
 
   private MessageReader.Opened read(Recipient with, List<Message> messages) {

@@ -87,8 +87,8 @@ final class MessageReader {
     return new Opened(all, counting, strangers);
   }
 
-  /** Decrypts a message that the user has just sent. It asks no node. */
-  ReadMessage readOwn(Message message) {
+  /** Decrypts a message with the keys that the device has. It asks no node. */
+  ReadMessage readOffline(Message message) {
     return open(message, exchange.keyrings.get(message.chat()), 0);
   }
 

@@ -248,7 +248,7 @@ public final class DeviceSync {
   public void sent(Recipient chat, Message message) {
     ingest.takeOpened(
         chat,
-        List.of(client.openOwn(message)),
+        List.of(client.openOffline(message)),
         stored -> {
           stored.isAccepted = true;
           stored.addFirst(message.hlc());

@@ -153,24 +153,30 @@ final class Ingest {
     while (!waiting.isEmpty()) {
       List<Message> records =
           waiting.stream()
-              .map(one -> one.read().record())
-              .filter(record -> !hasExpired(record))
+              .map(StoredMessage::read)
+              .filter(this::isWorthOpening)
+              .map(ReadMessage::record)
               .toList();
-      if (records.isEmpty()) {
-        break;
+      if (!records.isEmpty()) {
+        List<ReadMessage> opened = await(client.openAll(chat, records));
+        GroupState group =
+            chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
+        ChatFacts facts = ChatFacts.of(self, chat, group, user -> false);
+        hasChanged |= storage.write(() -> store(chat, opened, facts, stored -> {}));
+        shareTimer(chat, opened);
       }
-      List<ReadMessage> opened = await(client.openAll(chat, records));
-      GroupState group =
-          chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
-      ChatFacts facts = ChatFacts.of(self, chat, group, user -> false);
-      hasChanged |= storage.write(() -> store(chat, opened, facts, stored -> {}));
-      shareTimer(chat, opened);
       waiting =
           storage
               .history()
               .needingKeys(chat.chat(self), waiting.get(waiting.size() - 1).position());
     }
     return hasChanged;
+  }
+
+  /** The key of an expired message is no longer requested, but may have come anyway. */
+  private boolean isWorthOpening(ReadMessage read) {
+    return !hasExpired(read.record())
+        || read.lacksKey() && !client.openOffline(read.record()).lacksKey();
   }
 
   /** Whether the nodes have deleted a message. For a recent one, that needs no request. */
