@@ -14,3 +14,11 @@ export const keptDays = (store: Store): number => Math.min(FOR_EVER_DAYS, Math.m
 
 /** After how long nodes delete a message. */
 export const expiryMs = (store: Store): number => messageDays(store) * DAY;
+
+/**
+ * The retention that applies to what is posted now. A shorter one that an admin has set comes into force a week later,
+ * but then for today's records too.
+ * @param current the node's retention in days; 0 or undefined for no limit
+ */
+export const upcomingDays = ({ tables }: Store, current: number | undefined): number =>
+  Math.min(current || Infinity, tables.network.at('current').peek()?.roster?.settings.messageDays || Infinity);

@@ -36,6 +36,14 @@ export class GroupWriter {
     }
   }
 
+  /** Sets terms of a group, such as its description or its pins. */
+  configure(chat: ChatId, valuesOf: (state: GroupState) => TermValues): Promise<void> {
+    const target = this.session.self;
+    return this.change(chat, state => [
+      { op: 'configure', target, role: 'member', kind: state.create.kind, terms: writeTerms(valuesOf(state)) },
+    ]);
+  }
+
   /**
    * Changes the title or some of its terms, and keeps the rest. The timer and the history are not repeated. They stay in
    * effect anyway, and repeating them could undo the change that another admin makes at the same time.

@@ -142,10 +142,7 @@ export class GroupActions implements Model {
   }
 
   private configure(chat: ChatId, valuesOf: (state: GroupState) => TermValues): Promise<void> {
-    const target = this.present.session.self;
-    return this.change(chat, (kind, state) => [
-      { op: 'configure', target, role: 'member', kind, terms: writeTerms(valuesOf(state)) },
-    ]);
+    return this.write(() => this.writer.configure(chat, valuesOf));
   }
 
   async setDescription(chat: ChatId, text: string): Promise<void> {

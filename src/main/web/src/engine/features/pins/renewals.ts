@@ -13,6 +13,8 @@ import { postUnshown } from '../../sync/post';
 import type { Session } from '../../sync/session';
 
 const PAGE = 50;
+/** A hostile node could send pages for ever. Within the default quota, no member can bury a pin under so many. */
+const MAX_PAGES = 50_000;
 /** The most that is kept of one pin's renewals. Only the records of its author count towards this. */
 const MAX_BYTES = 16_000_000;
 const RECORD_BYTES = 512;
@@ -92,9 +94,10 @@ export class Renewals {
     return signedMessageOf(record);
   }
 
-  /** Lists messages of the chat, the newest first. With a limit on pages, any member could bury a pin under junk. */
+  /** Lists messages of the chat, the newest first. */
   private async *pages(filter: string): AsyncGenerator<WireMessage[]> {
-    for (let after: string | undefined; ;) {
+    let after: string | undefined;
+    for (let page = 0; page < MAX_PAGES; page++) {
       const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: unknown }>(
         `${pathOf(this.chat)}/messages?${filter}&limit=${PAGE}${after ? `&after=${after}` : ''}`,
       );

@@ -7,7 +7,6 @@ import { EDIT, TEXT } from '../../protocol/content';
 import { mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { isSealed, parse } from '../../protocol/e2ee/sealed';
 import { encodePins, type Pin } from '../../protocol/group-info';
-import { writeTerms } from '../../protocol/terms';
 import { controlOf, type WireMessage } from '../../protocol/wire';
 import type { Chat, Message } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';
@@ -47,7 +46,7 @@ export class PinRenewer {
     this.renewals = new Renewals(parts.session, chat);
   }
 
-  /** Sends no request unless a check is due. Each step is idempotent. */
+  /** Sends no request unless a check is due. An interrupted run can be repeated. */
   async run(pins: readonly Pin[]): Promise<void> {
     const { session, ingest } = this.parts;
     const { id, pinCheck: last } = this.chat;
@@ -138,9 +137,8 @@ export class PinRenewer {
     const erased = new Set<MessageId>();
     for (const pin of pins) if ((await this.stored(pin))?.erased) erased.add(pin.id);
     if (erased.size === 0 || this.chat.role !== 'admin') return;
-    await new GroupWriter(session, groups).change(this.chat.id, state => {
-      const terms = writeTerms({ pins: encodePins(state.pins.filter(({ id }) => !erased.has(id))) });
-      return [{ op: 'configure', target: session.self, role: 'member', kind: state.create.kind, terms }];
-    });
+    await new GroupWriter(session, groups).configure(this.chat.id, state => ({
+      pins: encodePins(state.pins.filter(({ id }) => !erased.has(id))),
+    }));
   }
 }

@@ -2,6 +2,8 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { ChatId } from '../../../model';
 import { computedList } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
+import { pinsIn } from '../../protocol/group-info';
+import { upcomingDays } from '../../store/retention';
 import type { Status } from '../../store/status';
 import { ChatJobs } from '../../sync/chat-jobs';
 import { isComplete } from '../../sync/history-state';
@@ -21,7 +23,7 @@ interface WatcherParts extends RenewerParts {
 export function watchPins(parts: WatcherParts, end: AbortSignal): () => void {
   const { session, status, groups, isAccepted } = parts;
   const { store, env } = session;
-  const { chat: chats, network } = store.tables;
+  const { chat: chats } = store.tables;
   const isInSync = (id: ChatId): boolean => {
     const chat = chats.get(id)!;
     return (
@@ -35,9 +37,11 @@ export function watchPins(parts: WatcherParts, end: AbortSignal): () => void {
 
   const jobs = new ChatJobs(session, end, async id => {
     if (!isInSync(id)) return undefined;
-    // A shorter retention comes into force a week after it was set.
-    const days = [store.messageDays.peek(), network.at('current').peek()?.roster?.settings.messageDays];
-    const dueBefore = env.now() - Math.min(MAX_DAYS, ...days.map(one => one || Infinity)) * DAY * RENEWAL_SHARE;
+    const days = Math.min(MAX_DAYS, upcomingDays(store, store.messageDays.peek()));
+    const dueBefore = env.now() - days * DAY * RENEWAL_SHARE;
+    // Resolving a group is expensive, and most have never had a pin.
+    const { ops = [] } = (await store.tables.group.read(id)) ?? {};
+    if (!ops.some(pinsIn)) return undefined;
     const { pins = [] } = (await groups.state(id)) ?? {};
     const old = pins.filter(({ ts }) => ts < dueBefore);
     if (old.length > 0)
