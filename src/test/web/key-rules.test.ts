@@ -19,7 +19,6 @@ const key: HeldKey = {
   bytes: new Uint8Array(),
   state: 'current',
   made: 0,
-  used: 0,
   shared: false,
   grant: 'grant',
   writers: ['ben'],
@@ -63,7 +62,7 @@ for (const row of table.cases) {
 }
 
 test('attack: a member who writes with countless keys evicts only her own oldest ones', () => {
-  const used = (id: string, ...writers: string[]) => ({ id, key: '', used: 0, writers });
+  const used = (id: string, ...writers: string[]) => ({ id, key: '', writers });
   const honest = [used('own', 'ada'), used('common', 'eve', 'ben')];
   const flood = Array.from({ length: 9_000 }, (_, i) => used(`${i}`, 'eve'));
 

@@ -201,10 +201,7 @@ final class GrantReader {
     grant.ifPresent(
         opened -> {
           List<Hash> awaits = audience.unknown(opened.seen());
-          opened
-              .keys()
-              .forEach(
-                  key -> ring.add(key, message.author(), message.key(), awaits, client.nowMs()));
+          opened.keys().forEach(key -> ring.add(key, message.author(), message.key(), awaits));
         });
   }
 

@@ -4,7 +4,6 @@ import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,9 +94,7 @@ final class KeyExchange {
     return secret == null || ring.has(secret.ownChatKey().id(ring.chat))
         ? ring
         : keyrings.update(
-            ring.chat,
-            newest ->
-                newest.add(secret.ownChatKey(), client.address(), null, null, client.nowMs()));
+            ring.chat, newest -> newest.add(secret.ownChatKey(), client.address(), null, null));
   }
 
   /** The same after a short search for the grants of those that it lacks. */
@@ -121,7 +118,7 @@ final class KeyExchange {
       if (read.protection() instanceof Protection.None) {
         unencrypted.add(read.message());
       } else if (read.protection() instanceof Protection.Encrypted) {
-        uses.add(new Keyring.Use(keyId, record.author(), Hlc.physicalMs(record.hlc())));
+        uses.add(new Keyring.Use(keyId, record.author()));
       } else if (read.awaitsKey()) {
         missing.add(chat, record, keyId);
       }

@@ -83,8 +83,7 @@ final class KeyMaker {
       return earlier;
     }
     Making making = new Making(ChatKey.random(audience.state(isShared), nowMs, isShared));
-    keyrings.update(
-        audience.chat(), ring -> ring.add(making.key, client.address(), null, null, nowMs));
+    keyrings.update(audience.chat(), ring -> ring.add(making.key, client.address(), null, null));
     unfinished.put(audience.chat(), making);
     return making;
   }
@@ -122,13 +121,12 @@ final class KeyMaker {
     if (to.to() instanceof Recipient.Peer peer && !making.granted.contains(peer.address())) {
       throw new NoEncryptionException(peer.address());
     }
-    long nowMs = client.nowMs();
     return keyrings
         .update(
             chat,
             ring -> {
-              ring.add(making.key, client.address(), null, null, nowMs).grant = making.lastGrant;
-              ring.note(new Keyring.Use(id, client.address(), nowMs), to.audience());
+              ring.add(making.key, client.address(), null, null).grant = making.lastGrant;
+              ring.note(new Keyring.Use(id, client.address()), to.audience());
             })
         .keys
         .get(id);

@@ -2,7 +2,6 @@ package dev.parley.client.e2ee;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ final class Keyring {
   private final Map<Address, Integer> numbers = new HashMap<>();
 
   /** A message that was written or opened with a key. */
-  record Use(Hash keyId, Address author, long timeMs) {}
+  record Use(Hash keyId, Address author) {}
 
   Keyring(Hash chat) {
     this.chat = chat;
@@ -96,12 +95,12 @@ final class Keyring {
    * @param grant null if none has brought it
    * @param awaits see {@link StoredKey#awaits}; null for none
    */
-  StoredKey add(ChatKey key, Address source, Hash grant, List<Hash> awaits, long nowMs) {
+  StoredKey add(ChatKey key, Address source, Hash grant, List<Hash> awaits) {
     StoredKey stored =
         keys.computeIfAbsent(
             key.id(chat),
             id -> {
-              StoredKey added = new StoredKey(key, source, nowMs);
+              StoredKey added = new StoredKey(key, source);
               added.grant = grant;
               return added;
             });
@@ -119,7 +118,6 @@ final class Keyring {
       return;
     }
     stored.writers.set(number(use.author));
-    stored.usedMs = Math.max(stored.usedMs, use.timeMs);
     if (audience.fits(stored.key)) {
       audience.readers().forEach(reader -> stored.readers.set(number(reader)));
     }
@@ -130,7 +128,6 @@ final class Keyring {
     StoredKey stored = keys.get(use.keyId);
     return stored != null
         && contains(stored.writers, use.author)
-        && use.timeMs < stored.usedMs + Hlc.DAY_MS
         && (!audience.fits(stored.key)
             || audience.readers().stream().allMatch(reader -> contains(stored.readers, reader)));
   }

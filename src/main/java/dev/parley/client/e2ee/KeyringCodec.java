@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /** Converts a {@link Keyring} from and to the bytes in a device's store. */
 final class KeyringCodec {
 
+  /** Fills a field of the stored format that is no longer used. */
+  private static final long RESERVED = 0;
+
   private KeyringCodec() {}
 
   static Bytes write(Keyring ring) {
@@ -33,7 +36,7 @@ final class KeyringCodec {
   }
 
   private static void write(ByteWriter out, StoredKey stored) {
-    out.bytes(stored.key.bytes()).bytes(stored.source).u64(stored.usedMs);
+    out.bytes(stored.key.bytes()).bytes(stored.source).u64(RESERVED);
     write(out, stored.grant == null ? null : List.of(stored.grant));
     write(out, stored.awaits);
     Stream.of(stored.readers, stored.writers, stored.given)
@@ -74,7 +77,8 @@ final class KeyringCodec {
 
   private static StoredKey readKey(ByteReader in) {
     StoredKey stored =
-        new StoredKey(ChatKey.parse(in.bytes(ChatKey.BYTES)).orElseThrow(), in.address(), in.u64());
+        new StoredKey(ChatKey.parse(in.bytes(ChatKey.BYTES)).orElseThrow(), in.address());
+    in.u64(); // RESERVED
     List<Hash> grant = readIds(in);
     stored.grant = grant == null ? null : grant.get(0);
     stored.awaits = readIds(in);

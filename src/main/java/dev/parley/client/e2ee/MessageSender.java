@@ -107,7 +107,7 @@ final class MessageSender {
     Sent attempt(Audiences.Destination to) {
       Audience audience = to.audience();
       Receipt receipt = lost == null ? post(to) : postAgain(to);
-      Keyring.Use use = new Keyring.Use(key.id(audience.chat()), client.address(), receipt.ts());
+      Keyring.Use use = new Keyring.Use(key.id(audience.chat()), client.address());
       exchange.keyrings.note(audience, List.of(use));
       return new SentImpl(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
     }

@@ -25,9 +25,6 @@ final class StoredKey {
   /** The users to whom this device has given it in an answer. */
   final BitSet given = new BitSet();
 
-  /** The time of its newest message, to within a day, or of its arrival. */
-  long usedMs;
-
   /**
    * The grant that a node must have, or nobody else may get the key there. Null if there is none.
    */
@@ -36,9 +33,8 @@ final class StoredKey {
   /** The ops that its grant named and the device lacked then. Null if there were too many. */
   List<Hash> awaits;
 
-  StoredKey(ChatKey key, Address source, long usedMs) {
+  StoredKey(ChatKey key, Address source) {
     this.key = key;
     this.source = source;
-    this.usedMs = usedMs;
   }
 }

@@ -110,9 +110,8 @@ function bodyOf(record: ArchiveRecord): Uint8Array {
   }
 }
 
-const keyJson = ({ key, used, grant, readers, writers, awaits }: ArchivedKey) => ({
+const keyJson = ({ key, grant, readers, writers, awaits }: ArchivedKey) => ({
   key,
-  used,
   grant,
   readers,
   writers,
@@ -226,12 +225,12 @@ function readPeriod({ from, to }: Unchecked): Period {
   return { from, to };
 }
 
-function readKey({ key, used, grant, readers, writers, awaits }: Unchecked, chat: ChatId): ArchivedKey {
+function readKey({ key, grant, readers, writers, awaits }: Unchecked, chat: ChatId): ArchivedKey {
   const parsed = typeof key === 'string' ? parseKey(unhex(key)) : undefined;
-  require(parsed !== undefined && isTime(used) && (grant === undefined || isHash(grant)), 'a chat key');
+  require(parsed !== undefined && (grant === undefined || isHash(grant)), 'a chat key');
   require(awaits === undefined || listOf(awaits, isHash, MAX_SEEN).every(Boolean), 'ops');
   return {
-    ...{ id: keyId(parsed, chat), key: hex(parsed.bytes), used, ...(grant && { grant }), ...(awaits && { awaits }) },
+    ...{ id: keyId(parsed, chat), key: hex(parsed.bytes), ...(grant && { grant }), ...(awaits && { awaits }) },
     ...(readers && { readers: addressesIn(readers) }),
     ...(writers?.length && { writers: addressesIn(writers) }),
   };

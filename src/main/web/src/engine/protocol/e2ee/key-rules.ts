@@ -13,8 +13,6 @@ const AGE_SHARE = 1 / 12;
 export interface StoredKey {
   readonly id: string;
   readonly key: string;
-  /** About when its newest message was written, or when it arrived. */
-  readonly used: Time;
   /** The grant that has brought it, or the last one that the user posted for it. Without one it is not written with. */
   readonly grant?: MessageId | undefined;
   /** The authors of the messages that it has opened, and the user who has made it or written with it. Never empty. */

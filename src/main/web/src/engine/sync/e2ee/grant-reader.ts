@@ -123,7 +123,7 @@ export class GrantReader {
       const keys = await openGrant(grant, { chat, author }, to, this.session.self, privateKeyOf(unhex(secret)));
       const unknown = grant.seen.filter(op => !audience?.knows(op));
       const awaits = unknown.length <= MAX_AWAITED_OPS ? unknown : undefined;
-      return keys.map(key => ({ ...storedKey(key, chat, this.session.env.now()), grant: id, awaits }));
+      return keys.map(key => ({ ...storedKey(key, chat), grant: id, awaits }));
     } catch (e) {
       if (!(e instanceof Malformed)) throw e;
       return [];

@@ -19,10 +19,9 @@ const REPAIRED_DAYS = 30;
 /** The id of the document with a key's noted readers. */
 export const readersId = (chat: ChatId, key: string): string => `${chat} ${key}`;
 
-export const storedKey = (key: ChatKey, chat: ChatId, now: Time): StoredKey => ({
+export const storedKey = (key: ChatKey, chat: ChatId): StoredKey => ({
   id: keyId(key, chat),
   key: hex(key.bytes),
-  used: now,
 });
 
 /** Adds keys to those of a chat. A known key keeps its grant, which may have been cleared on purpose. */
@@ -33,7 +32,6 @@ export function withKeys(old: readonly StoredKey[], added: readonly StoredKey[])
     const writers = [...new Set([...(known.writers ?? []), ...(key.writers ?? [])])];
     all.set(key.id, {
       ...known,
-      used: Math.max(known.used, key.used),
       writers: writers.length > 0 ? writers : undefined,
       awaits: (key.awaits?.length ?? Infinity) < (known.awaits?.length ?? Infinity) ? key.awaits : known.awaits,
     });
@@ -83,7 +81,7 @@ export class KeyStore {
 
   private ofOwnDialog(): StoredKey[] {
     const secret = this.tables.account.at('me').peek()?.secret;
-    return secret ? [storedKey(selfKey(unhex(secret)), this.ownDialog, 0)] : [];
+    return secret ? [storedKey(selfKey(unhex(secret)), this.ownDialog)] : [];
   }
 
   /** Stores keys, and deletes the noted readers of evicted ones. Keys never expire: that would rest on a node's word. */
@@ -104,13 +102,10 @@ export class KeyStore {
   }
 
   /** Records who has written with which keys. Usually that is known already, and nothing is written. */
-  async noteUses(chat: ChatId, uses: readonly { key: HeldKey; author: Address; ts: Time }[]): Promise<void> {
-    const news = uses.filter(({ key, author, ts }) => !key.writers?.includes(author) || ts > key.used + DAY);
+  async noteUses(chat: ChatId, uses: readonly { key: HeldKey; author: Address }[]): Promise<void> {
+    const news = uses.filter(({ key, author }) => !key.writers?.includes(author));
     if (news.length === 0 || chat === this.ownDialog) return;
-    const now = this.session.env.now();
-    const used = news.map(({ key: { id, bytes }, author, ts }) => {
-      return { id, key: hex(bytes), used: Math.min(ts, now), writers: [author] };
-    });
+    const used = news.map(({ key: { id, bytes }, author }) => ({ id, key: hex(bytes), writers: [author] }));
     await this.add(chat, used);
   }
 

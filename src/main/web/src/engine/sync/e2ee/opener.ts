@@ -1,5 +1,5 @@
 /** Decrypts messages with the chat keys on this device. */
-import type { Address, Time } from '../../../model';
+import type { Address } from '../../../model';
 import { base64, Malformed, unbase64 } from '../../base/bytes';
 import { SHARED } from '../../protocol/content';
 import { pacer } from '../../base/pace';
@@ -23,12 +23,12 @@ export class Opener {
   async open(chat: ChatAddress, messages: readonly Message[], pause = pacer(this.session.env)): Promise<Message[]> {
     if (!messages.some(({ closed }) => closed === 'waiting')) return [...messages];
     const keys = await this.keys.of(chat.id);
-    const uses: { key: HeldKey; author: Address; ts: Time }[] = [];
+    const uses: { key: HeldKey; author: Address }[] = [];
     const results: Message[] = [];
     for (const message of messages) {
       const [result, key] = message.closed === 'waiting' ? this.openOne(chat, message, keys) : [message];
       results.push(result);
-      if (key) uses.push({ key, author: message.author, ts: message.ts });
+      if (key) uses.push({ key, author: message.author });
       await pause();
     }
     await this.keys.noteUses(chat.id, uses);

@@ -7,6 +7,7 @@ import { ApiError } from '../node/api';
 import type { People } from '../people';
 import type { Session } from '../session';
 import type { ChatAddress, Conditions } from '../../store/documents';
+import { upcomingDays } from '../../store/retention';
 import { MAX_READERS } from '../../protocol/e2ee/audience';
 import { type Audiences, hasChanged, identitiesOf, type Snapshot } from './audiences';
 import { newKey } from '../../protocol/e2ee/chat-key';
@@ -154,12 +155,7 @@ export class Sealer {
 
   private async writer(): Promise<Writer> {
     const { api, env, self, store } = this.session;
-    // A shorter time that an admin has set comes into force only later, but then for the grants of today too.
-    const days = [
-      (await api.node()).message_days,
-      store.tables.network.at('current').peek()?.roster?.settings.messageDays,
-    ];
-    const messageDays = Math.min(...days.map(one => one || Infinity));
+    const messageDays = upcomingDays(store, (await api.node()).message_days);
     return { self, now: Math.round(env.now() + api.clockErrorMs), messageDays };
   }
 
@@ -176,7 +172,7 @@ export class Sealer {
     const audience = await this.audienceOf(chat);
     const shared = isShared(audience);
     const key = newKey(stateFor(audience, shared)!, (await this.writer()).now, shared, env.random(32));
-    const stored = storedKey(key, chat.id, env.now());
+    const stored = storedKey(key, chat.id);
     await this.keys.add(chat.id, [stored]);
     const isCurrent = (later: Snapshot): boolean => fits(key, later) && isShared(later) === shared;
     const grant = await this.grants.grant(chat, [key], [...audience.readers], audience, isCurrent);
@@ -195,7 +191,7 @@ export class Sealer {
   /** Notes that the user writes with a key. */
   async use(chat: ChatAddress, { key, audience }: Choice): Promise<void> {
     this.preparations.delete(chat.id);
-    await this.keys.noteUses(chat.id, [{ key, author: this.session.self, ts: this.session.env.now() }]);
+    await this.keys.noteUses(chat.id, [{ key, author: this.session.self }]);
     await this.keys.noteReaders(chat.id, [key], audience);
   }
 }

@@ -187,8 +187,8 @@ class FormerMemberAttackTest {
           KeyGrant.open(group, grant.author(), Draft.of(grant), ben.address(), secret)
               .orElseThrow();
       ChatKey key = opened.keys().get(0);
-      ring.add(key, grant.author(), grant.key(), outdated.unknown(opened.seen()), CLOCK.millis());
-      ring.note(new Keyring.Use(key.id(group), ada.address(), CLOCK.millis()), outdated);
+      ring.add(key, grant.author(), grant.key(), outdated.unknown(opened.seen()));
+      ring.note(new Keyring.Use(key.id(group), ada.address()), outdated);
     }
 
     assertThat(ring.keys).hasSize(2);

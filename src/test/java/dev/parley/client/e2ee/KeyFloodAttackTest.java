@@ -162,8 +162,7 @@ class KeyFloodAttackTest {
                                     ChatKey.random(group, i, false),
                                     mallory.address(),
                                     null,
-                                    List.of(),
-                                    0)));
+                                    List.of())));
     ring.keys.keySet().stream()
         .skip(1)
         .limit(200)

@@ -38,7 +38,7 @@ class KeyringTest {
     ChatKey key = ChatKey.random(STATE, 0, row.getBoolean("shared"));
     JsonArray awaits = row.getJsonArray("awaits");
     JsonArray noted = row.getJsonArray("noted");
-    StoredKey stored = ring.add(key, user("source"), null, awaits == null ? null : ops(awaits), 0);
+    StoredKey stored = ring.add(key, user("source"), null, awaits == null ? null : ops(awaits));
     users(row.getJsonArray("writers")).forEach(user -> stored.writers.set(ring.number(user)));
     if (noted != null) {
       users(noted).forEach(user -> stored.readers.set(ring.number(user)));

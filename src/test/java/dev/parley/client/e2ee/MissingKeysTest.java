@@ -233,8 +233,7 @@ class MissingKeysTest {
   void a_key_whose_maker_crashed_between_its_grants_is_not_used() {
     Hash group = ada.createsGroup(false, ben, cy);
     ChatKey key = ChatKey.random(ada.audience(group).state(), CLOCK.millis(), false);
-    new Keyrings(ada.store())
-        .save(group, ring -> ring.add(key, ada.address(), null, null, CLOCK.millis()));
+    new Keyrings(ada.store()).save(group, ring -> ring.add(key, ada.address(), null, null));
     ada.grants(group, List.of(), List.of(key), ada, ben);
 
     anew(ben).send(group, "one");
