@@ -2,15 +2,16 @@
 import { hex } from 'engine/base/bytes';
 import { chunks, severalAtOnce } from 'engine/base/lists';
 import { newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
-import { GRANT } from 'engine/protocol/content';
+import { GRANT, TEXT } from 'engine/protocol/content';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { type ChatKey, keyId, newKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, MAX_SEEN } from 'engine/protocol/e2ee/grant';
 import { sealBox } from 'engine/protocol/e2ee/hpke';
+import { parse } from 'engine/protocol/e2ee/sealed';
 import { dialogId, groupId, MAX_NAMED, pathOf, readContent } from 'engine/protocol/records';
 import { keyChangesOf } from 'engine/protocol/rules/key-changes';
 import { resolved } from 'engine/protocol/rules/resolve';
-import type { WireMessage, WireOp } from 'engine/protocol/wire';
+import { controlOf, type WireMessage, type WireOp } from 'engine/protocol/wire';
 import type { ChatAddress } from 'engine/store/documents';
 import { type Change, sendOps } from 'engine/sync/op-sender';
 import type { Address, ChatId } from 'model';
@@ -154,11 +155,12 @@ export class Club {
     return measureReaders(room.members, room.chat.id, () => this.say(room), cpuOfNode);
   }
 
-  /** The newest messages of the group of everybody, as the node lists them, repeated up to `count`. */
+  /** The others' newest texts in the group of everybody, as the node lists them, repeated up to `count`. */
   async sample(count: number): Promise<WireMessage[]> {
     const { chat, members } = this.rooms[0]!;
     const { messages } = await members[0]!.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=200`);
-    return Array.from({ length: count }, (_, i) => messages[i % messages.length]!);
+    const texts = messages.filter(one => one.msg_type === TEXT && this.keys.has(parse(controlOf(one)).keyId));
+    return Array.from({ length: count }, (_, i) => texts[i % texts.length]!);
   }
 
   /** A chat with many unread texts would open at the first of them, not at its newest page. */
