@@ -3,14 +3,32 @@
  * together. So a step that needs another request, or needs them one after the other, never ends.
  */
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { after, before, beforeEach, test } from 'node:test';
 import { severalAtOnce } from 'engine/base/lists';
+import { Device } from 'engine/device';
+import { AccountActions } from 'engine/features/actions/account';
 import { hlcAt, pathOf, readContent } from 'engine/protocol/records';
 import type { Chat, Parley } from 'model';
 import { Club } from './benchmark/club';
 import { joinAll } from './crowd';
+import { env } from './environment';
 import { Node, privateNetwork } from './nodes.mjs';
-import { browser, closeAll, closeTabs, connected, databaseOf, openGroup, previewIn, say, texts } from './people';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  connected,
+  databaseOf,
+  deviceConnected,
+  localNode,
+  openGroup,
+  person,
+  previewIn,
+  say,
+  texts,
+} from './people';
 import { codeOf, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { idle, until } from './wait.mjs';
@@ -217,16 +235,19 @@ test('a newcomer can write 4 round trips after "Join", and is live after 5', asy
   await until(() => nora.connection.value.state === 'live', 'the connection');
 });
 
-test('a newcomer who writes at once downloads the identity of a member only once', async ({ mock }) => {
-  await closeTabs(ada);
-  const requests = mock.method(globalThis, 'fetch').mock;
-  const nora = await firstScreen();
+test('concurrent lookups download an identity only once', async context => {
+  const ben = addressOf(await person('Ben'));
+  const device = await Device.open(env, randomUUID(), new URL(localNode), () => undefined);
+  context.after(() => device.remove());
+  await new AccountActions(device).start('Nora');
+  await deviceConnected(device);
+  const { people, session } = device.user.value!;
+  const posts = context.mock.method(session.api, 'post').mock;
 
-  await nora.joining.join(codeOf({ url: link }), 'Nora');
-  await say(await openGroup(nora, group), 'Hello');
+  await Promise.all([people.askAll([ben]), people.askAll([ben]), people.refresh([ben])]);
 
-  const downloaded = requests.calls
-    .filter(({ arguments: [url] }) => String(url).endsWith('/identities'))
-    .flatMap(({ arguments: [, init] }) => JSON.parse(init!.body as string).addresses);
-  assert.equal(downloaded.filter(address => address === club.admin.address).length, 1);
+  const downloaded = posts.calls.flatMap(
+    ({ arguments: [, body] }) => (body as { addresses?: string[] }).addresses ?? [],
+  );
+  assert.deepEqual(downloaded, [ben]);
 });
