@@ -59,9 +59,6 @@ sealed interface RecordTable {
 
   Writer writer(WriteContext context);
 
-  /** Checks the rows of the column, and the rows that are derived from them. */
-  void verify(Verifier verifier);
-
   /** Adds a record to the batch, unless it is known or refused. */
   interface Writer {
     Outcome apply(SignedRecord record, Source source) throws RocksDBException;
@@ -95,11 +92,6 @@ sealed interface RecordTable {
           new MessageWrites(context.database, context.batch, context.clock, context.inbox);
       return (record, source) -> writes.apply((Message) record, source);
     }
-
-    @Override
-    public void verify(Verifier verifier) {
-      verifier.messages();
-    }
   }
 
   /** Ops share their column with the members that follow from them. */
@@ -119,11 +111,6 @@ sealed interface RecordTable {
     public Writer writer(WriteContext context) {
       return (record, source) -> context.groups.apply((MemberOp) record, source);
     }
-
-    @Override
-    public void verify(Verifier verifier) {
-      verifier.groups();
-    }
   }
 
   /** One row for each user. */
@@ -139,11 +126,6 @@ sealed interface RecordTable {
       IdentityWrites writes = new IdentityWrites(context.database, context.batch, context.clock);
       return (record, source) -> writes.apply((Identity) record, source);
     }
-
-    @Override
-    public void verify(Verifier verifier) {
-      verifier.rowsOfAuthors(this);
-    }
   }
 
   /** The rows of a file lie together. */
@@ -157,11 +139,6 @@ sealed interface RecordTable {
     public Writer writer(WriteContext context) {
       FileWrites writes = new FileWrites(context.database, context.batch, context.clock);
       return (record, source) -> writes.apply((FileRecord) record, source);
-    }
-
-    @Override
-    public void verify(Verifier verifier) {
-      verifier.fileRecords();
     }
   }
 
@@ -178,11 +155,6 @@ sealed interface RecordTable {
       ReadMarkWrites writes =
           new ReadMarkWrites(context.database, context.batch, context.clock, context.inbox);
       return (record, source) -> writes.apply((ReadMark) record, source);
-    }
-
-    @Override
-    public void verify(Verifier verifier) {
-      verifier.rowsOfAuthors(this);
     }
   }
 }

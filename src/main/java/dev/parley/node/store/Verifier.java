@@ -116,7 +116,7 @@ public final class Verifier {
 
   private Summary run() {
     List<RecordTable> tables = Stream.of(Domain.values()).map(RecordTable::of).toList();
-    tables.forEach(table -> table.verify(this));
+    tables.forEach(table -> checkOf(table).run());
     for (RecordTable table : tables) {
       each(Column.seen(table.domain()), (key, value) -> seen(table, key, value));
     }
@@ -133,6 +133,16 @@ public final class Verifier {
       SyncIndex.verify(database, (key, problem) -> report(Column.DIGESTS, key, problem));
     }
     return new Summary(records, derivedRows, disagreements);
+  }
+
+  /** Returns the check of a table's rows, and of the rows that are derived from them. */
+  private Runnable checkOf(RecordTable table) {
+    return switch (table.domain()) {
+      case MESSAGES -> this::messages;
+      case MEMBERS -> this::groups;
+      case FILES -> this::fileRecords;
+      case IDENTITY, READS -> () -> rowsOfAuthors(table);
+    };
   }
 
   void each(Column column, BiConsumer<byte[], byte[]> check) {
@@ -203,20 +213,20 @@ public final class Verifier {
     return InboxKeys.row(user, isAccepted(user, chat) ? list : InboxKeys.REQUESTS, hlc, chat);
   }
 
-  void messages() {
+  private void messages() {
     each(Column.MESSAGES, new Dialogs()::message);
   }
 
-  void fileRecords() {
+  private void fileRecords() {
     each(Column.FILES, new FileRecords()::row);
   }
 
-  void groups() {
+  private void groups() {
     new GroupVerifier(database, this).run();
   }
 
   /** Checks a column whose keys begin with the author, and are the places in the index. */
-  void rowsOfAuthors(RecordTable table) {
+  private void rowsOfAuthors(RecordTable table) {
     Column column = table.column();
     each(
         column,
