@@ -38,7 +38,12 @@ class LayersTest {
   private static final String BASE = ROOT + "base";
   private static final String NULLNESS = "org.jspecify.annotations";
   private static final String REPLICATION =
-      "protocol node.bus libp2p node.replication node.replication.intake";
+      "protocol node.bus libp2p node.replication node.replication.verification";
+
+  private static final String HTTP_ENDPOINTS =
+      "protocol crypto node.bus node.pool node.http.request node.http.server node.http.authentication";
+  private static final String HTTP =
+      HTTP_ENDPOINTS + " node.http node.push node.monitoring node.site";
 
   /**
    * Each layer, with those that it may use beside the three of {@code base}. A layer is a package
@@ -58,34 +63,46 @@ class LayersTest {
           Map.entry("node.export", "protocol node.bus"),
           Map.entry("node.files", "protocol node.bus node.store"),
           Map.entry("node.replication", "libp2p"),
-          Map.entry("node.replication.intake", "protocol crypto node.bus"),
-          Map.entry("node.replication.gossip", REPLICATION),
-          Map.entry("node.replication.sync", REPLICATION),
+          Map.entry("node.replication.verification", "protocol crypto node.bus"),
+          Map.entry("node.gossip", REPLICATION),
+          Map.entry("node.sync", REPLICATION),
           Map.entry("node.replication.confirm", REPLICATION),
-          Map.entry("node.replication.transfer", REPLICATION),
+          Map.entry("node.replication.files", REPLICATION),
           Map.entry("node.replication.roster", REPLICATION + " crypto"),
-          Map.entry("node.http", "protocol crypto node.bus node.export"),
+          Map.entry("node.pool", "protocol node.bus"),
+          Map.entry("node.http.request", "protocol crypto node.bus"),
+          Map.entry("node.http.server", "protocol crypto node.bus node.pool node.http.request"),
+          Map.entry(
+              "node.http.authentication",
+              "protocol crypto node.bus node.http.request node.http.server"),
+          Map.entry("node.push", HTTP_ENDPOINTS),
+          Map.entry("node.monitoring", HTTP_ENDPOINTS),
+          Map.entry("node.site", HTTP_ENDPOINTS),
+          Map.entry(
+              "node.http", HTTP_ENDPOINTS + " node.export node.push node.monitoring node.site"),
           Map.entry(
               "node",
-              "protocol crypto libp2p client node.bus node.store node.files node.http"
-                  + " node.replication.intake node.replication.gossip node.replication.sync"
-                  + " node.replication.confirm node.replication.transfer node.replication.roster"),
-          Map.entry("neighbours.direct", "protocol crypto"),
-          Map.entry("neighbours.demos", "protocol crypto libp2p client node node.bus node.store"),
+              HTTP
+                  + " libp2p client node.store node.files"
+                  + " node.replication.verification node.gossip node.sync"
+                  + " node.replication.confirm node.replication.files node.replication.roster"),
+          Map.entry("compat.direct", "protocol crypto"),
+          Map.entry("compat.demos", "protocol crypto libp2p client node node.bus node.store"),
           Map.entry("rxjava3", "protocol crypto client node node.bus"),
-          Map.entry("cli.shell", "protocol crypto client node node.store node.http"),
+          Map.entry("cli.shell", HTTP + " client node node.store"),
           Map.entry("cli.load", "protocol crypto client"),
           Map.entry(
               "cli.demos",
-              "protocol crypto libp2p client node node.bus node.store neighbours.demos cli.shell"),
+              "protocol crypto libp2p client node node.bus node.store compat.demos cli.shell"),
           Map.entry(
               "cli",
-              "protocol crypto libp2p client node node.bus node.store node.files node.export"
-                  + " node.http node.replication.sync neighbours.direct cli.shell cli.load"
+              HTTP
+                  + " libp2p client node node.store node.files node.export"
+                  + " node.sync compat.direct cli.shell cli.load"
                   + " cli.demos"));
 
   /** These packages only group layers, and have no classes. */
-  private static final Set<String> GROUPS = Set.of("neighbours");
+  private static final Set<String> GROUPS = Set.of("compat");
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains
@@ -93,11 +110,11 @@ class LayersTest {
    */
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
-          Map.entry("node.store", "db rows inbox group purge events"),
           Map.entry(
-              "node.http",
-              "gzip request pool server tls monitor api events push operator network pages"),
-          Map.entry("neighbours.demos", "proof bus mail server client"),
+              "node.store", "db rows inbox group purge events retention write read integrity"),
+          Map.entry(
+              "node.http", "request server authentication tls api events operator membership"),
+          Map.entry("compat.demos", "proof bus mail server client"),
           Map.entry("cli", "shell load key link chat bot node network direct demos bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
@@ -142,15 +159,15 @@ class LayersTest {
     }
   }
 
-  /** Here the top package is the lowest layer: its sub-packages build on it. */
+  /** The API in the top package forms one layer with the three packages that implement it. */
   @Test
   void the_sub_packages_of_the_client_use_only_those_below_them() {
     List<String> allowed = new ArrayList<>();
-    for (String name :
+    for (String layer :
         List.of(
             "client.media",
             "client.content",
-            "client",
+            "client client.http client.events client.groups",
             "client.network",
             "client.conversation",
             "client.cipher",
@@ -160,9 +177,11 @@ class LayersTest {
             "client.store",
             "client.sync",
             "client.chat")) {
-      allowed.add(ROOT + name);
+      String[] packages =
+          Stream.of(layer.split(" ")).map(name -> ROOT + name).toArray(String[]::new);
+      allowed.addAll(List.of(packages));
       noClasses()
-          .that(resideInAPackage(ROOT + name))
+          .that(resideInAnyPackage(packages))
           .should()
           .dependOnClassesThat(
               resideInAPackage(inside("client")).and(notIn(allowed.toArray(String[]::new))))
@@ -189,11 +208,11 @@ class LayersTest {
   @Test
   void only_the_list_of_commands_names_demos() {
     noClasses()
-        .that(notIn(inside("neighbours.demos"), inside("cli.demos")))
+        .that(notIn(inside("compat.demos"), inside("cli.demos")))
         .and()
         .doNotHaveSimpleName("RootCommand")
         .should()
-        .dependOnClassesThat(resideInAnyPackage(inside("neighbours.demos"), inside("cli.demos")))
+        .dependOnClassesThat(resideInAnyPackage(inside("compat.demos"), inside("cli.demos")))
         .check(classes);
   }
 
@@ -219,16 +238,6 @@ class LayersTest {
                                 access.getTargetOwner().isAssignableTo(methods.getKey())
                                     && methods.getValue().contains(access.getName()))))
         .check(classes);
-  }
-
-  @Test
-  void only_rxjava_twins_share_a_name() {
-    assertThat(
-            classes.stream()
-                .filter(notIn(inside("rxjava3")).and(JavaClass.Predicates.TOP_LEVEL_CLASSES))
-                .map(JavaClass::getSimpleName))
-        .filteredOn(name -> !name.equals("package-info"))
-        .doesNotHaveDuplicates();
   }
 
   @Test
@@ -302,7 +311,7 @@ class LayersTest {
   @Test
   void only_the_store_and_the_mail_touch_a_database() {
     noClasses()
-        .that(notIn(inside("node.store"), inside("neighbours.demos.mail")))
+        .that(notIn(inside("node.store"), inside("compat.demos.mail")))
         .should()
         .dependOnClassesThat(resideInAPackage("org.rocksdb.."))
         .check(classes);

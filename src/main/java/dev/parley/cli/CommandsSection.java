@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.node.http.pages.GeneratedSection;
+import dev.parley.node.site.GeneratedSection;
 
 /**
  * The {@link CommandReference} in the documentation. Embedded nodes load this class too, so it must

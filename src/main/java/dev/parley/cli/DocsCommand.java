@@ -3,8 +3,8 @@ package dev.parley.cli;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
-import dev.parley.node.FailureText;
-import dev.parley.node.http.pages.DocumentationFiles;
+import dev.parley.node.config.FailureText;
+import dev.parley.node.site.DocumentationFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 

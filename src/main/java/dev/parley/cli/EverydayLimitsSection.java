@@ -1,23 +1,23 @@
 package dev.parley.cli;
 
-import dev.parley.client.GroupInfo;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.client.files.FileClient;
+import dev.parley.client.groups.GroupInfo;
 import dev.parley.client.media.ProfilePicture;
 import dev.parley.node.http.api.OpsBody;
-import dev.parley.node.http.pages.GeneratedSection;
-import dev.parley.node.http.push.Subscriptions;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.server.IdentitiesSize;
+import dev.parley.node.push.Subscriptions;
+import dev.parley.node.site.GeneratedSection;
 import dev.parley.node.store.inbox.InboxChats;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.util.Locale;
 
 /**

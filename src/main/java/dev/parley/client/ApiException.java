@@ -29,7 +29,7 @@ public final class ApiException extends RuntimeException {
   private final @Nullable Duration clockSkew;
   private final transient @Nullable JsonObject problem;
 
-  ApiException(
+  public ApiException(
       int status,
       String code,
       String detail,
@@ -38,7 +38,7 @@ public final class ApiException extends RuntimeException {
     this(status, code, detail, errors, clockSkew, null);
   }
 
-  ApiException(
+  public ApiException(
       int status,
       String code,
       String detail,

@@ -1,8 +1,9 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
+import dev.parley.client.http.NodeList;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.SigningString;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -136,12 +137,12 @@ public final class ClientOptions {
   }
 
   /** Each node's share of {@link #requestTimeout}. */
-  Duration nodeTimeout() {
+  public Duration nodeTimeout() {
     return requestTimeout.dividedBy(nodes.size());
   }
 
   /** How long a node may answer nothing at all, if there is another one: 9 s by default. */
-  Duration hangTimeout() {
+  public Duration hangTimeout() {
     return requestTimeout.multipliedBy(3).dividedBy(10);
   }
 

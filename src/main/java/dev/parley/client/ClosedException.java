@@ -11,7 +11,7 @@ public final class ClosedException extends IllegalStateException {
 
   private static final long serialVersionUID = 1;
 
-  ClosedException(@Nullable Throwable cause) {
+  public ClosedException(@Nullable Throwable cause) {
     super("the client is closed", cause);
   }
 }

@@ -14,7 +14,7 @@ public final class ManyJoinsException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  ManyJoinsException(int limit) {
+  public ManyJoinsException(int limit) {
     super(
         "this would keep more than "
             + limit

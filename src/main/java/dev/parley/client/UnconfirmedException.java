@@ -19,7 +19,7 @@ public final class UnconfirmedException extends RuntimeException {
 
   private final long ts;
 
-  UnconfirmedException(Hash id, long ts, Throwable cause) {
+  public UnconfirmedException(Hash id, long ts, Throwable cause) {
     super("it may be stored or not: " + cause.getMessage(), cause);
     this.id = id;
     this.ts = ts;

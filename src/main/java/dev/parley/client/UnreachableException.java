@@ -35,7 +35,7 @@ public final class UnreachableException extends RuntimeException {
   }
 
   /** For a request that has used the proxy of the environment, if there is one for this URL. */
-  static UnreachableException ofRequest(URI url, Throwable cause) {
+  public static UnreachableException ofRequest(URI url, Throwable cause) {
     try {
       return HttpsProxy.forUrl(url)
           .map(proxy -> url + " through the proxy " + proxy + " (HTTPS_PROXY): ")
@@ -47,12 +47,12 @@ public final class UnreachableException extends RuntimeException {
   }
 
   /** Whether a connection was established, so that the node may have received the request. */
-  boolean isConnected() {
+  public boolean isConnected() {
     return !(getCause() instanceof ConnectException || getCause() instanceof UnknownHostException);
   }
 
   /** Whether an established connection has ended before the response did. */
-  boolean isBrokenOff() {
+  public boolean isBrokenOff() {
     Throwable cause = root(this);
     return isConnected()
         && !(cause instanceof TimeoutException || cause instanceof SocketTimeoutException)

@@ -3,13 +3,13 @@ package dev.parley.crypto;
 import dev.parley.base.Malformed;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.SigningString;
-import dev.parley.protocol.Term;
-import dev.parley.protocol.Terms;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SigningString;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -1,7 +1,7 @@
 package dev.parley.crypto;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 
 /** Computes the hash that is signed for a text, by signature version. */

@@ -1,5 +1,8 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PublicKey;
 import io.vertx.core.Future;
 import java.util.List;
 

@@ -1,5 +1,11 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.peers.AddressBook;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PrivateKey;
 import java.util.List;
 
 /**

@@ -5,6 +5,8 @@ import dev.parley.libp2p.net.SocketTransports;
 import dev.parley.libp2p.net.TcpTransport;
 import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.noise.Noise;
+import dev.parley.libp2p.transport.Security;
+import dev.parley.libp2p.transport.Transport;
 import dev.parley.libp2p.yamux.YamuxSession;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

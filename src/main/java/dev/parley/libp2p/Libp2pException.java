@@ -1,5 +1,7 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.keys.PeerId;
+
 /** A failure between two peers, with a reason for programs and a message for people. */
 public final class Libp2pException extends RuntimeException {
 

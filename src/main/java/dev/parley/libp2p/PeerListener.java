@@ -1,5 +1,7 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.keys.PeerId;
+
 /** Is notified on the host's loop when peers connect and disconnect. */
 public interface PeerListener {
 

@@ -1,5 +1,7 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.keys.PeerId;
+
 /**
  * Decides who becomes a peer of a host that is not open to all. Each new connection, dialled or
  * accepted, is a {@link Guest} until the reception admits it. Called on the host's loop.

@@ -13,7 +13,7 @@ public final class MissedMessagesException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  MissedMessagesException(String message) {
+  public MissedMessagesException(String message) {
     super(message);
   }
 }

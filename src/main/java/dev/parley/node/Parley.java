@@ -2,11 +2,15 @@ package dev.parley.node;
 
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.CommittedMessages;
-import dev.parley.node.http.pages.Resources;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.site.Resources;
+import dev.parley.node.startup.Closers;
+import dev.parley.node.startup.NodeParts;
+import dev.parley.node.startup.NodeVerticle;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -83,7 +87,7 @@ public final class Parley {
     return RELEASE.get(0);
   }
 
-  static Instant released() {
+  public static Instant released() {
     return Instant.parse(RELEASE.get(1));
   }
 

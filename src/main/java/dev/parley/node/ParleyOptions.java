@@ -2,6 +2,7 @@ package dev.parley.node;
 
 import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,5 +1,6 @@
 /**
- * A whole node: its settings, its parts, and the API to embed it. {@link dev.parley.node.NodeParts}
- * lists the parts in the order in which they start. Their verticles talk over the event bus.
+ * A whole node: its settings, its parts, and the API to embed it. {@link
+ * dev.parley.node.startup.NodeParts} lists the parts in the order in which they start. Their
+ * verticles talk over the event bus.
  */
 package dev.parley.node;

@@ -35,15 +35,15 @@ public final class Ids {
     return authored(MESSAGE, author, originTs, digest);
   }
 
-  static Hash op(Address author, long originTs, Hash digest) {
+  public static Hash op(Address author, long originTs, Hash digest) {
     return authored(OP, author, originTs, digest);
   }
 
-  static Hash file(Address author, long originTs, Hash digest) {
+  public static Hash file(Address author, long originTs, Hash digest) {
     return authored(FILE, author, originTs, digest);
   }
 
-  static Hash fileRef(Address author, Hash fileId) {
+  public static Hash fileRef(Address author, Hash fileId) {
     return hash(FILE_REF, author, fileId);
   }
 

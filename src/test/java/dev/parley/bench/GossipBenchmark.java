@@ -1,8 +1,8 @@
 package dev.parley.bench;
 
-import dev.parley.libp2p.pubsub.GossipBench;
-import dev.parley.libp2p.pubsub.GossipOptions;
-import dev.parley.libp2p.pubsub.SigningPolicy;
+import dev.parley.libp2p.gossipsub.GossipBench;
+import dev.parley.libp2p.gossipsub.GossipOptions;
+import dev.parley.libp2p.gossipsub.SigningPolicy;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

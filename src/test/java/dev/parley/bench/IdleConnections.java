@@ -5,7 +5,7 @@ import static dev.parley.Wait.await;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2p;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,10 +1,10 @@
 package dev.parley.bench;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.interop.JsOptions;
 import dev.parley.libp2p.interop.JsPeer;
 import dev.parley.libp2p.interop.JsStack;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 
 /** A peer of js-libp2p, in a process of its own. */

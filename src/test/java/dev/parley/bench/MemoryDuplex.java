@@ -1,6 +1,6 @@
 package dev.parley.bench;
 
-import dev.parley.libp2p.Duplex;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;

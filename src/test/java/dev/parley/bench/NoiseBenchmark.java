@@ -1,12 +1,12 @@
 package dev.parley.bench;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.noise.Noise;
 import dev.parley.libp2p.sim.VirtualTime;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.Security.Secured;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.security.GeneralSecurityException;

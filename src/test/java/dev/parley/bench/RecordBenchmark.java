@@ -1,12 +1,12 @@
 package dev.parley.bench;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.RecordCodec;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.SigningString;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

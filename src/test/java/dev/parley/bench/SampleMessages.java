@@ -1,15 +1,15 @@
 package dev.parley.bench;
 
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 

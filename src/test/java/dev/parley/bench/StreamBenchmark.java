@@ -1,16 +1,16 @@
 package dev.parley.bench;
 
 import dev.parley.Copy;
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.DuplexStream;
-import dev.parley.libp2p.FramedStream;
-import dev.parley.libp2p.FramedStream.Prefix;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.noise.Noise;
+import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.sim.VirtualTime;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.DuplexStream;
+import dev.parley.libp2p.transport.Security.Secured;
 import dev.parley.libp2p.yamux.YamuxOptions;
 import dev.parley.libp2p.yamux.YamuxSession;
 import io.vertx.core.Future;

@@ -11,7 +11,7 @@ import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.parley.cli;
 
 import dev.parley.cli.shell.Logging;
-import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
+import dev.parley.node.config.NodeConfig;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;

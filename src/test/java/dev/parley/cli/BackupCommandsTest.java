@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.WriteConcern;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.BackupOptions;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.StoreInspection;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
 import dev.parley.client.e2ee.TestClock;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.certificates.TestCertificate;
+import dev.parley.node.config.NodeOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

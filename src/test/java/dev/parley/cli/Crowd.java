@@ -1,10 +1,10 @@
 package dev.parley.cli;
 
-import dev.parley.client.Author;
+import dev.parley.client.http.Author;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.Signed;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.TestSize;
-import dev.parley.client.Author;
+import dev.parley.client.http.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.store.db.OpenFiles;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
-import dev.parley.neighbours.direct.RawPeer;
+import dev.parley.compat.direct.RawPeer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PipedReader;

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
-import dev.parley.neighbours.direct.RawPeer;
+import dev.parley.compat.direct.RawPeer;
 import dev.parley.npm.NodePrograms;
 import java.io.IOException;
 import java.net.InetAddress;

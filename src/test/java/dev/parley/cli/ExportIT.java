@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.libp2p.keys.KeyType;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.export.SampleRecords;

@@ -1,14 +1,14 @@
 package dev.parley.cli;
 
-import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
 import java.nio.file.Path;
 import java.time.InstantSource;

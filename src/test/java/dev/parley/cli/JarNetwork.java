@@ -3,12 +3,12 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.libp2p.keys.KeyType;
 import dev.parley.node.Convergence;
-import dev.parley.node.NodeConfig;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
+import dev.parley.node.config.NodeConfig;
+import dev.parley.node.config.NodeOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;

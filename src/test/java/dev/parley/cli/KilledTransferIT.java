@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.files.BreakingProxy;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,18 +1,18 @@
 package dev.parley.cli;
 
 import dev.parley.Copy;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RandomRecords;
+import dev.parley.protocol.records.Signed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.StableApi;
 import dev.parley.cli.shell.Terminal;
 import dev.parley.client.content.Content;
-import dev.parley.node.SettingNames;
+import dev.parley.node.config.SettingNames;
 import dev.parley.node.http.request.Endpoint;
 import java.io.IOException;
 import java.lang.reflect.Executable;

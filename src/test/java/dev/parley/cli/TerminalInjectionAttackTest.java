@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.DirectConversation.Running;
-import dev.parley.neighbours.direct.RawPeer;
+import dev.parley.compat.direct.RawPeer;
 import org.junit.jupiter.api.Test;
 
 /** A side that talks to the terminal instead of the person in front of it. */

@@ -3,14 +3,14 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 
 import dev.parley.cli.load.TemporaryCertificate;
-import dev.parley.client.Author;
+import dev.parley.client.http.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

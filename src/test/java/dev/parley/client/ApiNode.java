@@ -2,8 +2,8 @@ package dev.parley.client;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.Submission;
@@ -11,14 +11,14 @@ import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FilesVerticle;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
-import dev.parley.node.http.monitor.NodeDescription;
-import dev.parley.node.http.network.EntranceOptions;
+import dev.parley.node.http.membership.EntranceOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.server.RateLimit;
+import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;

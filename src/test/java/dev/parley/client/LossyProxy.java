@@ -57,7 +57,7 @@ public final class LossyProxy {
   }
 
   /** Loses the answer to the next write, and then runs a task. */
-  void loseNextAnswer(Runnable then) {
+  public void loseNextAnswer(Runnable then) {
     afterLostAnswer.set(then);
   }
 

@@ -8,33 +8,33 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** What a program gets of a stream of events, in order. */
-final class ReceivedEvents {
+public final class ReceivedEvents {
 
-  static final String END = "end";
+  public static final String END = "end";
 
   private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
-  ReceivedEvents(ReadStream<LiveEvent> stream) {
+  public ReceivedEvents(ReadStream<LiveEvent> stream) {
     stream.endHandler(end -> received.add(END));
     stream.exceptionHandler(received::add).handler(received::add);
   }
 
-  Object next() throws InterruptedException {
+  public Object next() throws InterruptedException {
     return Wait.next(received);
   }
 
-  <T> T next(Class<T> type) throws InterruptedException {
+  public <T> T next(Class<T> type) throws InterruptedException {
     Object event = next();
     assertThat(event).isInstanceOf(type);
     return type.cast(event);
   }
 
   /** The text of the next event, which must be a message. */
-  String text() throws InterruptedException {
+  public String text() throws InterruptedException {
     return next(LiveEvent.NewMessage.class).message().text();
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return received.isEmpty();
   }
 }

@@ -4,21 +4,23 @@ import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
 import dev.parley.Wait;
+import dev.parley.client.http.Author;
+import dev.parley.client.http.RecordJson;
 import dev.parley.crypto.SigningKey;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -32,7 +34,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
 /** A node whose event streams are written by the test. */
-final class ScriptedNode {
+public final class ScriptedNode {
 
   private final NodeId id =
       NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
@@ -42,7 +44,7 @@ final class ScriptedNode {
   private volatile JsonObject refusal;
   private HttpServer server;
 
-  ScriptedNode(Vertx vertx) {
+  public ScriptedNode(Vertx vertx) {
     this.vertx = vertx;
     listen(0);
   }
@@ -65,33 +67,33 @@ final class ScriptedNode {
     }
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
   /** Waits for the next stream that a client opens. */
-  Stream accept() throws InterruptedException {
+  public Stream accept() throws InterruptedException {
     return Wait.next(streams);
   }
 
   /** Ends like a killed process: all connections are lost, and new ones refused. */
-  void kill() {
+  public void kill() {
     await(server.close());
     FreePort.awaitRefusal(server.actualPort());
   }
 
   /** Comes back at the same address. */
-  void restart() {
+  public void restart() {
     listen(server.actualPort());
   }
 
   /** Refuses all streams from now on. */
-  void refuse(int status, String code) {
+  public void refuse(int status, String code) {
     refusal = new JsonObject().put("status", status).put("code", code);
   }
 
   /** Accepts streams again, after it has refused one. */
-  void recover() throws InterruptedException {
+  public void recover() throws InterruptedException {
     await().until(() -> refused.getCount() == 0);
     refusal = null;
   }
@@ -105,7 +107,7 @@ final class ScriptedNode {
   }
 
   /** The op that creates a group, as the node shows it. */
-  JsonObject founding(SigningKey creator, String title) {
+  public JsonObject founding(SigningKey creator, String title) {
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     MemberOp op = record(creator, signed -> MemberOp.create(ChatKind.GROUP, nonce, title, signed));
     return RecordJson.op(op)
@@ -116,20 +118,20 @@ final class ScriptedNode {
         .put("hlc", Long.toString(stamp(op)));
   }
 
-  Identity identity(SigningKey author, int content) {
+  public Identity identity(SigningKey author, int content) {
     Bytes blob = Bytes.of(new byte[] {(byte) content});
     Identity identity = record(author, signed -> Identity.of(blob, signed));
     return identity.stamped(stamp(identity));
   }
 
   /** A message that was sent to this node. */
-  Message message(SigningKey author, Address peer, String text) {
+  public Message message(SigningKey author, Address peer, String text) {
     Message message = record(author, signed -> Message.dialog(peer, 0, text, Bytes.EMPTY, signed));
     return message.stamped(stamp(message));
   }
 
   /** One client that listens. */
-  record Stream(HttpServerRequest request, Promise<Void> closed) {
+  public record Stream(HttpServerRequest request, Promise<Void> closed) {
 
     static Stream of(HttpServerRequest request) {
       Promise<Void> closed = Promise.promise();
@@ -138,32 +140,32 @@ final class ScriptedNode {
     }
 
     /** Waits until the client has gone. */
-    void awaitEnd() {
+    public void awaitEnd() {
       await(closed.future());
     }
 
-    String after() {
+    public String after() {
       return request.getParam("after");
     }
 
-    Stream ready(String cursor) {
+    public Stream ready(String cursor) {
       return event(cursor, "ready", new JsonObject());
     }
 
-    Stream message(String cursor, Message message) {
+    public Stream message(String cursor, Message message) {
       return event(cursor, "message", RecordJson.message(message));
     }
 
-    Stream event(String cursor, String type, JsonObject data) {
+    public Stream event(String cursor, String type, JsonObject data) {
       return raw("id: " + cursor + "\nevent: " + type + "\ndata: " + data.encode() + "\n\n");
     }
 
-    Stream raw(String text) {
+    public Stream raw(String text) {
       request.response().write(text);
       return this;
     }
 
-    void end() {
+    public void end() {
       request.response().end();
     }
   }

@@ -1,6 +1,9 @@
 package dev.parley.client;
 
-import dev.parley.client.HttpTransport.Answer;
+import dev.parley.client.http.HttpTransport;
+import dev.parley.client.http.HttpTransport.Answer;
+import dev.parley.client.http.SignedRequests;
+import dev.parley.client.http.VertxHttp;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;

@@ -1,7 +1,7 @@
 package dev.parley.crypto;
 
-import static dev.parley.protocol.SigningString.PERSONAL_SIGN;
-import static dev.parley.protocol.SigningString.PLAIN;
+import static dev.parley.protocol.records.SigningString.PERSONAL_SIGN;
+import static dev.parley.protocol.records.SigningString.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,15 +9,15 @@ import dev.parley.base.Malformed;
 import dev.parley.base.secp256k1.BouncySecp256k1;
 import dev.parley.base.secp256k1.NativeSecp256k1;
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;

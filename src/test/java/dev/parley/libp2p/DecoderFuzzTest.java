@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.keys.PublicKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

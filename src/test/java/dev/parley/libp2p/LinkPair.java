@@ -1,9 +1,13 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.sim.Latency;
 import dev.parley.libp2p.sim.SimNetwork;
 import dev.parley.libp2p.sim.SimOptions;
 import dev.parley.libp2p.sim.VirtualTime;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

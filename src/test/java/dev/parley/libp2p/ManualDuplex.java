@@ -1,11 +1,12 @@
 package dev.parley.libp2p;
 
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
 /** A duplex that reads what a test feeds it, at once. */
-final class ManualDuplex implements Duplex {
+public final class ManualDuplex implements Duplex {
 
   private final ByteBuf unread = Unpooled.buffer();
   private Consumer<ByteBuf> reader;
@@ -14,12 +15,12 @@ final class ManualDuplex implements Duplex {
   private Runnable endHandler;
   private boolean ended;
 
-  void feed(ByteBuf bytes) {
+  public void feed(ByteBuf bytes) {
     unread.writeBytes(bytes);
     offer();
   }
 
-  void feedEnd() {
+  public void feedEnd() {
     ended = true;
     offer();
   }

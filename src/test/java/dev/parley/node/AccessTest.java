@@ -4,6 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.node.config.NodeConfig;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
+import dev.parley.node.config.Outside;
+import dev.parley.node.config.UrlFile;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Vertx;

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
 import dev.parley.Wait;
-import dev.parley.node.store.RecordSnapshot;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.store.read.RecordSnapshot;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.RecordCodec;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.sync.RangeDigest;
 import java.nio.file.Path;
 import java.time.Duration;

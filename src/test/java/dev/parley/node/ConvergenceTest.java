@@ -2,7 +2,7 @@ package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;

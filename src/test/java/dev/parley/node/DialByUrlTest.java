@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Copy;
 import dev.parley.FreePort;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
+import dev.parley.node.config.NetworkOptions;
+import dev.parley.node.config.NodeOptions;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package dev.parley.node;
 
-import dev.parley.client.Author;
+import dev.parley.client.http.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.api.OtherNode;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.ChatKind;

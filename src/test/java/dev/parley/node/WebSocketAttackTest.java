@@ -11,6 +11,7 @@ import static dev.parley.node.RawWebSocket.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.node.config.NetworkOptions;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.SocketException;

@@ -1,6 +1,7 @@
 package dev.parley.protocol;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.parley.protocol.records.Domain;
 import org.junit.jupiter.api.Tag;
 
 /**

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
+import dev.parley.protocol.codec.CborReader;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RandomRecords;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;

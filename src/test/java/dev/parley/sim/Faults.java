@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
 import dev.parley.libp2p.sim.SimOptions;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.sim.Plan.Trait;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.parley.sim;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.HashSet;
 import java.util.Set;
 

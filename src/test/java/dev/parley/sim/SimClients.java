@@ -1,9 +1,9 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.Outcome;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.AsyncResult;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.parley.sim;
 
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

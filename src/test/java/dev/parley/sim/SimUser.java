@@ -1,12 +1,12 @@
 package dev.parley.sim;
 
-import dev.parley.client.Author;
+import dev.parley.client.http.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.SigningString;
 import java.util.Random;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
 import dev.parley.libp2p.Loop;
-import dev.parley.node.replication.intake.WorkerPool;
+import dev.parley.node.replication.verification.WorkerPool;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.Callable;

@@ -2,13 +2,13 @@ package dev.parley.sim;
 
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.InlineStore;
-import dev.parley.node.store.Verifier;
+import dev.parley.node.store.integrity.Verifier;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.sync.RangeDigest;
 import dev.parley.sim.Plan.Trait;
 import java.io.IOException;

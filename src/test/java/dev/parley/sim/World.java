@@ -3,7 +3,7 @@ package dev.parley.sim;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.sim.SimNetwork;
 import dev.parley.libp2p.sim.VirtualTime;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.sim.Plan.Trait;
 import java.nio.file.Path;
 import java.util.ArrayList;

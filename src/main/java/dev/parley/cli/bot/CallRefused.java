@@ -3,9 +3,9 @@ package dev.parley.cli.bot;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.RefusedException;
-import dev.parley.client.Retries;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileException;
+import dev.parley.client.http.Retries;
 import dev.parley.client.store.StorageException;
 
 /**

@@ -1,7 +1,7 @@
 package dev.parley.cli.bot;
 
 import dev.parley.client.chat.ChatClientImpl;
-import dev.parley.node.HostPort;
+import dev.parley.node.config.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;

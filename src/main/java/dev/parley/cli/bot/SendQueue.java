@@ -11,7 +11,7 @@ import dev.parley.client.chat.OutboxImpl;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;

@@ -2,12 +2,12 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.Retries;
 import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.http.Retries;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import java.util.HashSet;

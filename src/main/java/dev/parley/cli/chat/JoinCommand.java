@@ -21,7 +21,7 @@ import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.JoinLink;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

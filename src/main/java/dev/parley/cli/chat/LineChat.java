@@ -23,7 +23,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 
 /** {@code parley chat mark}: moves the user's read position. */
 final class MarkCommand extends Command implements Runnable {

@@ -8,7 +8,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Address;
 import java.time.Instant;
 import java.util.List;

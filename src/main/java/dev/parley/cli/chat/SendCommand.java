@@ -12,7 +12,7 @@ import dev.parley.client.content.Attachment;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.parley.cli.demos;
 
 import dev.parley.cli.demos.DemosOutput.Line;
 import dev.parley.cli.shell.Printable;
-import dev.parley.neighbours.demos.client.ConnectionState;
-import dev.parley.neighbours.demos.client.DemosException;
-import dev.parley.neighbours.demos.client.SignalingListener;
+import dev.parley.compat.demos.client.ConnectionState;
+import dev.parley.compat.demos.client.DemosException;
+import dev.parley.compat.demos.client.SignalingListener;
 import io.vertx.core.Future;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;

@@ -2,7 +2,7 @@ package dev.parley.cli.demos;
 
 import dev.parley.cli.shell.Await;
 import dev.parley.cli.shell.ShutdownHook;
-import dev.parley.neighbours.demos.client.DemosException;
+import dev.parley.compat.demos.client.DemosException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Consumer;

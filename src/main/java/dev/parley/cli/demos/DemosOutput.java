@@ -2,8 +2,8 @@ package dev.parley.cli.demos;
 
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
-import dev.parley.neighbours.demos.client.ConnectionState;
-import dev.parley.neighbours.demos.client.DemosException;
+import dev.parley.compat.demos.client.ConnectionState;
+import dev.parley.compat.demos.client.DemosException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@ package dev.parley.cli.demos;
 
 import dev.parley.base.SecretFile;
 import dev.parley.cli.shell.Failure;
-import dev.parley.neighbours.demos.client.KnownKeys;
-import dev.parley.neighbours.demos.proof.KemPublicKey;
+import dev.parley.compat.demos.client.KnownKeys;
+import dev.parley.compat.demos.proof.KemPublicKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

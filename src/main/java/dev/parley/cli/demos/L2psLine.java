@@ -2,11 +2,11 @@ package dev.parley.cli.demos;
 
 import dev.parley.cli.demos.DemosOutput.Line;
 import dev.parley.cli.shell.Printable;
-import dev.parley.neighbours.demos.client.Encrypted;
-import dev.parley.neighbours.demos.client.L2psLetter;
-import dev.parley.neighbours.demos.client.L2psListener.Arrival;
-import dev.parley.neighbours.demos.proof.NetworkKey;
-import dev.parley.neighbours.demos.proof.Undecryptable;
+import dev.parley.compat.demos.client.Encrypted;
+import dev.parley.compat.demos.client.L2psLetter;
+import dev.parley.compat.demos.client.L2psListener.Arrival;
+import dev.parley.compat.demos.proof.NetworkKey;
+import dev.parley.compat.demos.proof.Undecryptable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 

@@ -4,8 +4,8 @@ import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.LineConsole;
-import dev.parley.neighbours.direct.DirectOptions;
-import dev.parley.node.HostPort;
+import dev.parley.compat.direct.DirectOptions;
+import dev.parley.node.config.HostPort;
 import java.nio.file.Path;
 
 /** The options of both ends of a direct session. */

@@ -1,15 +1,15 @@
 package dev.parley.cli.direct;
 
 import dev.parley.cli.shell.Printable;
-import dev.parley.neighbours.direct.DirectEvent;
-import dev.parley.neighbours.direct.DirectEvent.Damaged;
-import dev.parley.neighbours.direct.DirectEvent.Line;
-import dev.parley.neighbours.direct.DirectEvent.Missing;
-import dev.parley.neighbours.direct.DirectEvent.NotProven;
-import dev.parley.neighbours.direct.DirectEvent.ParleyFound;
-import dev.parley.neighbours.direct.DirectEvent.Proven;
-import dev.parley.neighbours.direct.DirectSession;
-import dev.parley.node.HostPort;
+import dev.parley.compat.direct.DirectEvent;
+import dev.parley.compat.direct.DirectEvent.Damaged;
+import dev.parley.compat.direct.DirectEvent.Line;
+import dev.parley.compat.direct.DirectEvent.Missing;
+import dev.parley.compat.direct.DirectEvent.NotProven;
+import dev.parley.compat.direct.DirectEvent.ParleyFound;
+import dev.parley.compat.direct.DirectEvent.Proven;
+import dev.parley.compat.direct.DirectSession;
+import dev.parley.node.config.HostPort;
 import dev.parley.protocol.Address;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.SocketAddress;

@@ -3,7 +3,7 @@ package dev.parley.cli.direct;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.LineConsole;
 import dev.parley.cli.shell.Printable;
-import dev.parley.neighbours.direct.DirectSession;
+import dev.parley.compat.direct.DirectSession;
 import dev.parley.node.Parley;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;

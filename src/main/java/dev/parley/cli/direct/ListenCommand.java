@@ -4,9 +4,9 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Await;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.LineConsole;
-import dev.parley.neighbours.direct.DirectOptions;
-import dev.parley.neighbours.direct.DirectServer;
-import dev.parley.node.HostPort;
+import dev.parley.compat.direct.DirectOptions;
+import dev.parley.compat.direct.DirectServer;
+import dev.parley.node.config.HostPort;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 

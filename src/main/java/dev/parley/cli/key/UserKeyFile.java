@@ -8,7 +8,7 @@ import dev.parley.client.chat.Account;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.crypto.Wallet;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.JacksonCodec;

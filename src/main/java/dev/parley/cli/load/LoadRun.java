@@ -2,8 +2,8 @@ package dev.parley.cli.load;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.cli.load.LoadPlan.Mode;
-import dev.parley.client.Author;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.http.Author;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.InstantSource;

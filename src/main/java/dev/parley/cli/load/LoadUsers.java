@@ -1,11 +1,11 @@
 package dev.parley.cli.load;
 
-import dev.parley.client.Author;
+import dev.parley.client.http.Author;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.SigningString;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;

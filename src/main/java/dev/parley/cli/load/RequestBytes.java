@@ -1,11 +1,11 @@
 package dev.parley.cli.load;
 
-import dev.parley.client.Author;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.http.Author;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.Signed;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.SplittableRandom;

@@ -7,7 +7,7 @@ import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkNode;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.records.NetworkSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.GroupClientImpl;
+import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewLink;

@@ -8,7 +8,7 @@ import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.Network;
-import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.records.NetworkSettings;
 
 /** {@code parley network set}: changes the name and the settings of the network. */
 final class SetCommand extends Command implements Runnable {

@@ -1,11 +1,11 @@
 package dev.parley.cli.node;
 
-import dev.parley.node.replication.sync.Comparison.Copy;
-import dev.parley.node.replication.sync.Comparison.Difference;
-import dev.parley.node.replication.sync.Comparison.Result;
-import dev.parley.node.replication.sync.Comparison.Total;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.Hlc;
+import dev.parley.node.sync.Comparison.Copy;
+import dev.parley.node.sync.Comparison.Difference;
+import dev.parley.node.sync.Comparison.Result;
+import dev.parley.node.sync.Comparison.Total;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

@@ -2,7 +2,7 @@ package dev.parley.cli.node;
 
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
-import dev.parley.node.DataSettings;
+import dev.parley.node.config.DataSettings;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -8,7 +8,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.crypto.SigningKey;
-import dev.parley.node.UrlFile;
+import dev.parley.node.config.UrlFile;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;

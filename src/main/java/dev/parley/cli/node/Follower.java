@@ -2,9 +2,9 @@ package dev.parley.cli.node;
 
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
-import dev.parley.client.Retries;
-import dev.parley.node.UrlFile;
+import dev.parley.client.http.Retries;
 import dev.parley.node.bus.Query;
+import dev.parley.node.config.UrlFile;
 import dev.parley.node.export.FeedWriter;
 import java.io.PrintWriter;
 

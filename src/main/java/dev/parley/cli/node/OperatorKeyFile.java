@@ -9,7 +9,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
-import dev.parley.node.OperatorKey;
+import dev.parley.node.config.OperatorKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package dev.parley.cli.shell;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
@@ -10,6 +9,7 @@ import dev.parley.client.chat.Names;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.http.NodeList;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Access;

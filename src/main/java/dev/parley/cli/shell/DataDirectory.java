@@ -1,6 +1,6 @@
 package dev.parley.cli.shell;
 
-import dev.parley.node.DataSettings;
+import dev.parley.node.config.DataSettings;
 import java.nio.file.Path;
 
 /** The option {@code --data}, and the settings of the node whose data a command works on. */

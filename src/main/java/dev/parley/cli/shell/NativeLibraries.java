@@ -2,7 +2,7 @@ package dev.parley.cli.shell;
 
 import dev.parley.base.SecretFile;
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.node.NodeFiles;
+import dev.parley.node.config.NodeFiles;
 import dev.parley.node.store.db.NativeDirectory;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;

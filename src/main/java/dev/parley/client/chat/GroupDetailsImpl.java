@@ -1,12 +1,12 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.GroupInfo;
+import dev.parley.client.groups.GroupInfo;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.GroupInfo;
 import dev.parley.client.conversation.ChatTimer;
+import dev.parley.client.groups.GroupInfo;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.GroupState;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Term;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Term;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

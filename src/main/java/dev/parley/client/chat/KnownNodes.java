@@ -1,8 +1,8 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.http.NodeList;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;

@@ -4,7 +4,6 @@ import static dev.parley.client.RefusedException.Reason.CONFLICT;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
-import dev.parley.client.RecordJson;
 import dev.parley.client.RefusedException;
 import dev.parley.client.chat.Outbox.Entry;
 import dev.parley.client.content.Attachment;
@@ -13,6 +12,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.conversation.Repeats;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.http.RecordJson;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

@@ -1,8 +1,8 @@
 package dev.parley.client.chat;
 
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.clock.Hlc;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -3,7 +3,7 @@ package dev.parley.client.content;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

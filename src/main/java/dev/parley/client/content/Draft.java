@@ -2,9 +2,9 @@ package dev.parley.client.content;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Directive;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedMessage;
+import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.Message;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.parley.client.content;
 
-import dev.parley.protocol.Directive;
+import dev.parley.protocol.records.Directive;
 
 /** Reads and sets the {@link Directive} of a {@link Draft}, which is not part of the stable API. */
 public final class Drafts {

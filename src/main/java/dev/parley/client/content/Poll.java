@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

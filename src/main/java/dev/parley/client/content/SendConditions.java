@@ -2,7 +2,7 @@ package dev.parley.client.content;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
+import dev.parley.protocol.records.Identity;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.GroupState;
+import dev.parley.protocol.membership.GroupState;
 import java.util.function.Predicate;
 
 /**

@@ -2,7 +2,7 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.content.Content;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.Message;
 import java.util.Comparator;
 
 /**

@@ -8,7 +8,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;

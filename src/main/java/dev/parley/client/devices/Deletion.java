@@ -2,7 +2,7 @@ package dev.parley.client.devices;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.NavigableSet;

@@ -5,18 +5,18 @@ import static dev.parley.client.Procedures.await;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.Results.MessagePageImpl;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import dev.parley.client.cipher.Hkdf;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.util.Optional;
 
 /**

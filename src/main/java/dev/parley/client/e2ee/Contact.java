@@ -4,8 +4,8 @@ import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.records.Identity;
 import java.time.Duration;
 import java.util.Optional;
 

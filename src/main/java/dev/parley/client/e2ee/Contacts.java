@@ -13,7 +13,7 @@ import dev.parley.client.content.IdentityBlob;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
+import dev.parley.protocol.records.Identity;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;

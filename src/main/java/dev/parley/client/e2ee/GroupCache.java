@@ -1,16 +1,16 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.GroupClientImpl.History;
 import dev.parley.client.RefusedException;
+import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.CborOutput;
-import dev.parley.protocol.CborReader;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.codec.CborOutput;
+import dev.parley.protocol.codec.CborReader;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.RecordCodec;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;

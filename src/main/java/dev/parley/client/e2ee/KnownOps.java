@@ -1,8 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.GroupClientImpl.History;
+import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

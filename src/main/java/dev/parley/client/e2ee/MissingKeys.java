@@ -4,7 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

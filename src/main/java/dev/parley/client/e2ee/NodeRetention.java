@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.time.Duration;
 
 /** How long the node keeps messages, and so grants and key requests. Thread-safe. */

@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 
 /**
  * A message after decryption.

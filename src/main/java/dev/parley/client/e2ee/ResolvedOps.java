@@ -1,17 +1,17 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Grant;
-import dev.parley.protocol.GroupGraph;
-import dev.parley.protocol.GroupOp;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.LimitedAdd;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Seniority;
+import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.GroupGraph;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.LimitedAdd;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.membership.Seniority;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.network.KeyChanges;
-import dev.parley.protocol.GroupState;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.parley.client.files;
 
 import dev.parley.base.Backoff;
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.client.SignedRequests;
+import dev.parley.client.http.SignedRequests;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;

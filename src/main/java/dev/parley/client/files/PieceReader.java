@@ -4,11 +4,11 @@ import static dev.parley.client.files.FileRequests.isRefusal;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.Retries;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.FileProgress.Stage;
+import dev.parley.client.http.Retries;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.util.Arrays;

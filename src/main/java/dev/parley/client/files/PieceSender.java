@@ -2,11 +2,11 @@ package dev.parley.client.files;
 
 import static dev.parley.client.files.FileRequests.isRefusal;
 
-import dev.parley.client.Retries;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.FileProgress.Stage;
 import dev.parley.client.files.FileRequests.State;
-import dev.parley.protocol.Pieces;
+import dev.parley.client.http.Retries;
+import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.BitSet;

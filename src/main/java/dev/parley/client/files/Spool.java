@@ -4,7 +4,7 @@ import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

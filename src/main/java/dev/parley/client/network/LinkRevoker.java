@@ -3,9 +3,9 @@ package dev.parley.client.network;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ApiException;
-import dev.parley.client.Change;
-import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.groups.Change;
+import dev.parley.client.groups.OpSender;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;

@@ -2,21 +2,21 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 
-import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.RecordJson;
-import dev.parley.client.SignedRequests;
 import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.net.URLEncoder;

@@ -2,8 +2,8 @@ package dev.parley.client.network;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.NetworkSettings;
 import java.util.List;
 
 /**

@@ -1,21 +1,21 @@
 package dev.parley.client.network;
 
-import static dev.parley.client.AnswerReader.objects;
-import static dev.parley.client.RecordJson.hash;
-import static dev.parley.client.RecordJson.text;
+import static dev.parley.client.http.AnswerReader.objects;
+import static dev.parley.client.http.RecordJson.hash;
+import static dev.parley.client.http.RecordJson.text;
 
-import dev.parley.client.AnswerReader;
-import dev.parley.client.RecordJson;
 import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.RecordJson;
 import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.NetworkSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

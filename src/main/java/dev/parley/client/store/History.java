@@ -11,7 +11,7 @@ import dev.parley.client.store.StoredMessage.Kind;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package dev.parley.client.store;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 

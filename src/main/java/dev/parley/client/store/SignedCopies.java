@@ -1,11 +1,11 @@
 package dev.parley.client.store;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.CborReader;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.codec.CborReader;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RecordCodec;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package dev.parley.client.store;
 
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.CborOutput;
-import dev.parley.protocol.CborReader;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.codec.CborOutput;
+import dev.parley.protocol.codec.CborReader;
 import java.util.List;
 
 /**

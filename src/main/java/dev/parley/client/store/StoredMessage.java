@@ -7,16 +7,16 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.CborOutput;
-import dev.parley.protocol.CborReader;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
+import dev.parley.protocol.codec.CborOutput;
+import dev.parley.protocol.codec.CborReader;
+import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
 import java.util.Objects;
 
 /**

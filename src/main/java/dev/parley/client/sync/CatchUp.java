@@ -9,7 +9,7 @@ import dev.parley.client.sync.ReplicaApi.Comparison;
 import dev.parley.client.sync.ReplicaApi.Part;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -17,10 +17,10 @@ import dev.parley.client.store.SignedCopies;
 import dev.parley.client.store.StoredChat;
 import dev.parley.client.store.StoredMessage;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.GroupState;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.Message;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package dev.parley.client.sync;
 
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

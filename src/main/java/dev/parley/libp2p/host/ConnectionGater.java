@@ -6,12 +6,12 @@ import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.HostStats.Refusal;
-import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.HashMap;
 import java.util.Map;
 

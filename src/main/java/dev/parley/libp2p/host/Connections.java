@@ -1,6 +1,6 @@
 package dev.parley.libp2p.host;
 
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;

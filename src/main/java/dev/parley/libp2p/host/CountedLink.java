@@ -1,9 +1,9 @@
 package dev.parley.libp2p.host;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.ForwardingDuplex;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.ForwardingDuplex;
+import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 

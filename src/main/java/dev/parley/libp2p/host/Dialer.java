@@ -1,16 +1,16 @@
 package dev.parley.libp2p.host;
 
-import dev.parley.libp2p.AddressBook;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.DialOptions;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.host.Upgrader.Upgraded;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.peers.AddressBook;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.parley.libp2p.host;
 import dev.parley.base.Backoff;
 import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.DialOptions;
-import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.Map;
 
 /**

@@ -2,10 +2,10 @@ package dev.parley.libp2p.host;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
-import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.address.IpNetwork;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 

@@ -1,15 +1,15 @@
 package dev.parley.libp2p.host;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PublicKey;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Security;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PublicKey;
 import dev.parley.libp2p.multistream.Multistream;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Security;
+import dev.parley.libp2p.transport.Security.Secured;
 import dev.parley.libp2p.yamux.HostBudget;
 import dev.parley.libp2p.yamux.YamuxOptions;
 import dev.parley.libp2p.yamux.YamuxSession;

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.host;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.ForwardingDuplex;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.ForwardingDuplex;
 import java.util.function.Consumer;
 
 /** Tells the connection when a duplex has closed, whatever handlers its user sets. */

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 

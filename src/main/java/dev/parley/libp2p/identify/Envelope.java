@@ -1,9 +1,9 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.PublicKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.keys.PublicKey;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import dev.parley.libp2p.wire.Varint;

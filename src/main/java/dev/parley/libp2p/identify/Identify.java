@@ -2,7 +2,6 @@ package dev.parley.libp2p.identify;
 
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
-import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -11,6 +10,7 @@ import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.peers.Reach;
+import dev.parley.libp2p.request.FramedStream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

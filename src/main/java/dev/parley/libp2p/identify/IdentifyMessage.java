@@ -1,8 +1,8 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.request.FramedStream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

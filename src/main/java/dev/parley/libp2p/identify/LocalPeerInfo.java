@@ -1,7 +1,7 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.AddressProtocol;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.peers.IpGroup;
 import dev.parley.libp2p.peers.Reach;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.ArrayList;

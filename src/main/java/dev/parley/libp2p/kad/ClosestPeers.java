@@ -1,7 +1,7 @@
 package dev.parley.libp2p.kad;
 
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.IpNetwork;
+import dev.parley.libp2p.address.IpNetwork;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

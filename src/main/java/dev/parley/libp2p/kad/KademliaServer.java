@@ -3,11 +3,11 @@ package dev.parley.libp2p.kad;
 import dev.parley.base.Malformed;
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
-import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.MessageBudget;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.MessageBudget;
 import io.vertx.core.buffer.Buffer;
 
 /**

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import io.vertx.core.Future;
 import java.util.List;
 

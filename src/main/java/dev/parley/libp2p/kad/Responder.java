@@ -3,9 +3,9 @@ package dev.parley.libp2p.kad;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.IpNetwork;
+import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.kad.Candidate.State;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.Multiaddr;
 import java.util.List;
 
 /** Maps addresses to the subnets that {@link IpLimits} counts. */

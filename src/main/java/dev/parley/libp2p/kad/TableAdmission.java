@@ -2,10 +2,10 @@ package dev.parley.libp2p.kad;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

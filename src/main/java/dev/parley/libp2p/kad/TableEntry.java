@@ -1,8 +1,8 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 
 /** A peer in the routing table, or a candidate for it. */

@@ -4,7 +4,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

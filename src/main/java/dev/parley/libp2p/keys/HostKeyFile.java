@@ -2,8 +2,6 @@ package dev.parley.libp2p.keys;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package dev.parley.libp2p.keys;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.KeyType;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.multistream;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.transport.Duplex;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package dev.parley.libp2p.net;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.WebSocketAddress;
+import dev.parley.libp2p.address.WebSocketAddress;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;

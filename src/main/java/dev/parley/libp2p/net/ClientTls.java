@@ -1,7 +1,7 @@
 package dev.parley.libp2p.net;
 
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.WebSocketAddress;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.WebSocketAddress;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import javax.net.ssl.SNIHostName;

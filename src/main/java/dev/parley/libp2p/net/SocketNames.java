@@ -1,10 +1,10 @@
 package dev.parley.libp2p.net;
 
 import dev.parley.base.netty.NettyContext;
-import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.AddressProtocol;
+import dev.parley.libp2p.address.Multiaddr;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import java.net.Inet4Address;

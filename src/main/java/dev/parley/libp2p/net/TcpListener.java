@@ -1,8 +1,8 @@
 package dev.parley.libp2p.net;
 
 import dev.parley.base.netty.NettyContext;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.Transport;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

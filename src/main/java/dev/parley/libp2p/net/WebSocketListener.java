@@ -2,9 +2,9 @@ package dev.parley.libp2p.net;
 
 import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.ConnectionLimits;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;

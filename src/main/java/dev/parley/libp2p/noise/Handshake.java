@@ -1,12 +1,12 @@
 package dev.parley.libp2p.noise;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PublicKey;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PublicKey;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.Security.Secured;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.noise;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.PublicKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.keys.PublicKey;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.Security;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.Security;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;

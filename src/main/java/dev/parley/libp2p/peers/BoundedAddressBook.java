@@ -1,9 +1,8 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.libp2p.AddressBook;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import java.util.Comparator;
 
 /** An address of a peer, with its history of dials. */

@@ -2,8 +2,8 @@ package dev.parley.libp2p.peers;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

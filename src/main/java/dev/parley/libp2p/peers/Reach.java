@@ -1,7 +1,7 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.libp2p.AddressProtocol;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.AddressProtocol;
+import dev.parley.libp2p.address.Multiaddr;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.Collection;

@@ -1,6 +1,2 @@
-/**
- * GossipSub 1.2 and earlier versions: messages reach the subscribers of a topic over a sparse mesh
- * of peers; missing ones are announced and requested. Peers are scored by their behaviour, and
- * everything that a peer can fill has a limit.
- */
+/** The publish-subscribe API, which the package {@code gossipsub} implements. */
 package dev.parley.libp2p.pubsub;

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;

@@ -2,8 +2,8 @@ package dev.parley.libp2p.yamux;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.TokenBucket;
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.transport.Duplex;
 import java.util.function.Consumer;
 
 /** Accepts or refuses inbound streams, and limits how many may be opened without being used. */

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 

@@ -2,7 +2,7 @@ package dev.parley.node.backup;
 
 import dev.parley.node.files.FileCheck;
 import dev.parley.node.files.FileDirectory;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.Channels;

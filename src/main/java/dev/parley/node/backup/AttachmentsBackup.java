@@ -4,7 +4,7 @@ import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.files.FileCheck;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileInspection;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.channels.Channels;

@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 

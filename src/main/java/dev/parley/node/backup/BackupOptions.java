@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-import dev.parley.node.Settings;
+import dev.parley.node.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
 import dev.parley.base.Sizes;
-import dev.parley.node.FailureText;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.config.FailureText;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.Warnings;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.parley.node.backup;
 
-import dev.parley.node.DataSettings;
+import dev.parley.node.config.DataSettings;
 import dev.parley.node.files.FileDirectory;
-import dev.parley.node.network.RootKeyFile;
+import dev.parley.node.membership.RootKeyFile;
 import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.parley.node.backup;
 
-import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.RecoveryState;
-import dev.parley.node.network.RootKeyFile;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.membership.RootKeyFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

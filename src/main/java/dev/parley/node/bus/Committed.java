@@ -1,7 +1,7 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.SignedMessage;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 
 /** Published after a commit: the records that changed the store. */

@@ -3,7 +3,7 @@ package dev.parley.node.bus;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Identity;
+import dev.parley.protocol.records.Identity;
 import java.util.List;
 import java.util.Locale;
 

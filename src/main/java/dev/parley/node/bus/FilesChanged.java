@@ -1,6 +1,6 @@
 package dev.parley.node.bus;
 
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.util.List;
 
 /**

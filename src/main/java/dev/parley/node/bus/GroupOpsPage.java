@@ -2,7 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.records.MemberOp;
 import java.util.List;
 
 /**

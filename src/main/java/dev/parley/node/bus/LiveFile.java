@@ -1,7 +1,7 @@
 package dev.parley.node.bus;
 
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.records.FileRef;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 
 /**
  * Selects a range of a chat's messages, which are ordered by their HLC timestamps.

@@ -1,8 +1,8 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.records.Message;
 import java.util.List;
 
 /**

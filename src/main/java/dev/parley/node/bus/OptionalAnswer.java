@@ -1,7 +1,7 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Identity;
+import dev.parley.protocol.records.Identity;
 
 /** Wraps optional values, since the bus can't send null with a type. */
 public final class OptionalAnswer {

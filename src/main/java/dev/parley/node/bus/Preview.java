@@ -1,6 +1,6 @@
 package dev.parley.node.bus;
 
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 
 /**
  * The newest message of a conversation. A client can verify only a whole message, so a long one is

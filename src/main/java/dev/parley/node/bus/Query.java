@@ -2,12 +2,12 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 
 /** A query to the store. */

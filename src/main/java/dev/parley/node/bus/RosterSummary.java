@@ -2,7 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.records.NetworkSettings;
 import java.util.List;
 
 /**

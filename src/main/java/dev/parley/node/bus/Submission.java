@@ -1,8 +1,8 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 
 /**

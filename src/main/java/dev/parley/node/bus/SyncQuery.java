@@ -1,8 +1,8 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

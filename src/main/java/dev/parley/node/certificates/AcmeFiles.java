@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import dev.parley.node.http.tls.CertifiedKey;
 import dev.parley.node.http.tls.HttpsOptions;
 import io.vertx.core.json.JsonObject;

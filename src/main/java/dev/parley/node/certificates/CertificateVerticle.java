@@ -1,8 +1,8 @@
 package dev.parley.node.certificates;
 
 import dev.parley.node.CannotStart;
-import dev.parley.node.FailureText;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.config.FailureText;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.HttpsOptions;

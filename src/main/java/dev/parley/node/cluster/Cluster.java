@@ -1,7 +1,7 @@
 package dev.parley.node.cluster;
 
 import dev.parley.node.CannotStart;
-import dev.parley.node.FailureText;
+import dev.parley.node.config.FailureText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -2,7 +2,7 @@ package dev.parley.node.export;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

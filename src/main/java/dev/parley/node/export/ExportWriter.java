@@ -2,8 +2,8 @@ package dev.parley.node.export;
 
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.JsonWriter;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.SignedRecord;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.parley.node.export;
 
-import dev.parley.protocol.JsonWriter;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.function.Consumer;
 
 /** Writes an export that has no end: lines with records, and between them lines with cursors. */

@@ -1,7 +1,7 @@
 package dev.parley.node.files;
 
 import dev.parley.node.bus.LiveFile;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.parley.node.files;
 
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.FilesChanged;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

@@ -1,8 +1,8 @@
 package dev.parley.node.files;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

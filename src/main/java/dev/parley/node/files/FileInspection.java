@@ -2,7 +2,7 @@ package dev.parley.node.files;
 
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.parley.node.files;
 
 import dev.parley.base.DiskSpace;
 import dev.parley.node.store.db.DiskGuard;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package dev.parley.node.files;
 
 import dev.parley.node.bus.LiveFile;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 
 /** What the records say about files. Any thread may ask. A method that cannot answer throws. */

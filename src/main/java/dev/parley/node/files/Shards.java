@@ -1,6 +1,6 @@
 package dev.parley.node.files;
 
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

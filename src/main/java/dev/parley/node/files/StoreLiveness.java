@@ -5,7 +5,7 @@ import dev.parley.node.bus.OptionalAnswer;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.purge.PurgedFiles;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 
 /** Asks the store of this process, so that a file is checked and changed under one lock. */

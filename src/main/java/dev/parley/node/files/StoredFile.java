@@ -2,7 +2,7 @@ package dev.parley.node.files;
 
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

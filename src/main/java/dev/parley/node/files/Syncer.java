@@ -1,7 +1,7 @@
 package dev.parley.node.files;
 
-import dev.parley.protocol.FileRef;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.parley.node.files;
 
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,12 +2,12 @@ package dev.parley.node.http;
 
 import dev.parley.node.http.api.OtherNode;
 import dev.parley.node.http.events.EventStreamLimits;
-import dev.parley.node.http.pool.PoolOptions;
-import dev.parley.node.http.push.PushOptions;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.LocalMachine;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.http.tls.HttpsOptions;
+import dev.parley.node.pool.PoolOptions;
+import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package dev.parley.node.http;
 
 import dev.parley.base.netty.ReservedPorts;
-import dev.parley.node.http.monitor.NodeDescription;
-import dev.parley.node.http.network.EntranceOptions;
+import dev.parley.node.http.membership.EntranceOptions;
 import dev.parley.node.http.operator.OperatorOptions;
-import dev.parley.node.http.pool.Readiness;
 import dev.parley.node.http.tls.Certificates;
+import dev.parley.node.monitoring.NodeDescription;
+import dev.parley.node.pool.Readiness;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;

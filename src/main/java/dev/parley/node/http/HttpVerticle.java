@@ -1,7 +1,6 @@
 package dev.parley.node.http;
 
 import dev.parley.node.http.events.EventStreams;
-import dev.parley.node.http.monitor.LoopDelay;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.ConnectionActivity;
 import dev.parley.node.http.server.ConnectionSettings;
@@ -11,6 +10,7 @@ import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.OpenConnections;
 import dev.parley.node.http.server.OpenStreams;
 import dev.parley.node.http.server.RequestPipeline;
+import dev.parley.node.monitoring.LoopDelay;
 import dev.parley.protocol.Access;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;

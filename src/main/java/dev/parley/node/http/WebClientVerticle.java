@@ -1,7 +1,5 @@
 package dev.parley.node.http;
 
-import dev.parley.node.http.pages.Pages;
-import dev.parley.node.http.pages.PagesApi;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.ErrorCode;
@@ -18,6 +16,8 @@ import dev.parley.node.http.server.MissingStoreLog;
 import dev.parley.node.http.server.OpenConnections;
 import dev.parley.node.http.server.ResponseWriter;
 import dev.parley.node.http.server.RoutedRequest;
+import dev.parley.node.site.Pages;
+import dev.parley.node.site.PagesApi;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -1,21 +1,21 @@
 package dev.parley.node.peers;
 
 import dev.parley.base.Backoff;
-import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
-import dev.parley.libp2p.Redialer;
-import dev.parley.libp2p.WebSocketAddress;
-import dev.parley.node.FailureText;
+import dev.parley.libp2p.address.AddressProtocol;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.address.WebSocketAddress;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.peers.Redialer;
 import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.config.FailureText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.parley.node.peers;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.peers.IpGroup;
 import java.util.LinkedHashSet;
 import java.util.Set;

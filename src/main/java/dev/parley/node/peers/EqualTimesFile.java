@@ -1,7 +1,7 @@
 package dev.parley.node.peers;
 
 import dev.parley.base.SecretFile;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.network.NetworkState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

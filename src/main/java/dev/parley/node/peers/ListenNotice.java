@@ -1,6 +1,6 @@
 package dev.parley.node.peers;
 
-import dev.parley.node.NetworkOptions;
+import dev.parley.node.config.NetworkOptions;
 import dev.parley.protocol.Access;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.parley.node.peers;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
-import dev.parley.node.NetworkOptions;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.config.NetworkOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

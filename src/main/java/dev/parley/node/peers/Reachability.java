@@ -2,10 +2,10 @@ package dev.parley.node.peers;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.peers.Reach;
-import dev.parley.node.NetworkOptions;
+import dev.parley.node.config.NetworkOptions;
 import java.util.List;
 
 /**

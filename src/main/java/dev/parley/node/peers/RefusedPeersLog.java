@@ -3,8 +3,8 @@ package dev.parley.node.peers;
 import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.Map;
 import java.util.function.Consumer;
 

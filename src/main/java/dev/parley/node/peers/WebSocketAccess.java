@@ -1,13 +1,13 @@
 package dev.parley.node.peers;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.InvalidSetting;
-import dev.parley.node.NetworkOptions;
-import dev.parley.node.NetworkOptions.WebSocketMode;
-import dev.parley.node.NodeOptions;
-import dev.parley.node.NodeRole;
-import dev.parley.node.Outside;
+import dev.parley.node.config.NetworkOptions;
+import dev.parley.node.config.NetworkOptions.WebSocketMode;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
+import dev.parley.node.config.Outside;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;

@@ -7,3 +7,6 @@
  * stored, see {@link MessageKeys}.
  */
 package dev.parley.node.store;
+
+import dev.parley.node.store.read.ReaderVerticle;
+import dev.parley.node.store.write.WriterVerticle;

@@ -6,8 +6,8 @@ import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
 import java.nio.ByteBuffer;
 
 /**

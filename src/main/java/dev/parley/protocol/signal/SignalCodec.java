@@ -2,12 +2,12 @@ package dev.parley.protocol.signal;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.CborInput;
-import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
+import dev.parley.protocol.codec.CborInput;
+import dev.parley.protocol.codec.CborOutput;
+import dev.parley.protocol.records.Signed;
 import java.util.HashSet;
 import java.util.Set;
 

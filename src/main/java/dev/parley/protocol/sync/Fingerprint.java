@@ -2,8 +2,8 @@ package dev.parley.protocol.sync;
 
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.RecordCodec;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
 
 /** Fingerprints of records, by which nodes find differences. */
 public final class Fingerprint {

@@ -8,7 +8,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
-import dev.parley.node.NodeOptions;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.neighbours.demos.DemosServerOptions;
-import dev.parley.neighbours.demos.server.SocketLimits;
-import dev.parley.neighbours.demos.server.SocketOptions;
-import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
-import dev.parley.node.NodeOptions;
+import dev.parley.compat.demos.DemosServerOptions;
+import dev.parley.compat.demos.server.SocketLimits;
+import dev.parley.compat.demos.server.SocketOptions;
+import dev.parley.compat.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.Parley;
+import dev.parley.node.config.NodeOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

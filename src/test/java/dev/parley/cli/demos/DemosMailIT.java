@@ -8,18 +8,18 @@ import dev.parley.TestSize;
 import dev.parley.cli.JarTalker;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.compat.demos.DemosServerOptions;
+import dev.parley.compat.demos.client.L2psClient;
+import dev.parley.compat.demos.proof.NetworkKey;
+import dev.parley.compat.demos.proof.ProofAlgorithm;
+import dev.parley.compat.demos.proof.ProofKeys;
+import dev.parley.compat.demos.server.SocketLimits;
+import dev.parley.compat.demos.server.SocketOptions;
+import dev.parley.compat.demos.server.l2ps.L2psServerOptions;
+import dev.parley.compat.demos.server.signaling.SignalingServerOptions;
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.neighbours.demos.DemosServerOptions;
-import dev.parley.neighbours.demos.client.L2psClient;
-import dev.parley.neighbours.demos.proof.NetworkKey;
-import dev.parley.neighbours.demos.proof.ProofAlgorithm;
-import dev.parley.neighbours.demos.proof.ProofKeys;
-import dev.parley.neighbours.demos.server.SocketLimits;
-import dev.parley.neighbours.demos.server.SocketOptions;
-import dev.parley.neighbours.demos.server.l2ps.L2psServerOptions;
-import dev.parley.neighbours.demos.server.signaling.SignalingServerOptions;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
+import dev.parley.node.config.NodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -230,8 +230,8 @@ class DemosMailIT {
     L2psClient client =
         L2psClient.create(
             vertx,
-            new dev.parley.neighbours.demos.client.L2psOptions(
-                dev.parley.neighbours.demos.client.DemosOptions.of(URI.create(server)),
+            new dev.parley.compat.demos.client.L2psOptions(
+                dev.parley.compat.demos.client.DemosOptions.of(URI.create(server)),
                 keys(0).signing(ProofAlgorithm.ED25519),
                 "net",
                 InstantSource.system()),

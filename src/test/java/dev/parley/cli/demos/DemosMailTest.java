@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.compat.demos.proof.ProofKeys;
 import dev.parley.crypto.HexSecretFile;
-import dev.parley.neighbours.demos.proof.ProofKeys;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;

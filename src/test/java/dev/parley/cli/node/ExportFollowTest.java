@@ -16,7 +16,7 @@ import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.export.SampleRecords;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;

@@ -4,14 +4,14 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
-import dev.parley.client.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.LyingNode;
-import dev.parley.protocol.Message;
+import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
+import dev.parley.protocol.records.Message;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;

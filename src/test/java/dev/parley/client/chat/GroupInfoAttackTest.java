@@ -2,25 +2,25 @@ package dev.parley.client.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.Change;
-import dev.parley.client.GroupInfo;
+import dev.parley.client.groups.Change;
+import dev.parley.client.groups.GroupInfo;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SigningString;
-import dev.parley.protocol.Term;
-import dev.parley.protocol.Terms;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package dev.parley.client.chat;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
 import java.util.Comparator;
 import java.util.List;
 

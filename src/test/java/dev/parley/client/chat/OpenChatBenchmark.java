@@ -2,7 +2,6 @@ package dev.parley.client.chat;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -12,12 +11,13 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.TestSealer;
+import dev.parley.client.http.Author;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SigningString;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;

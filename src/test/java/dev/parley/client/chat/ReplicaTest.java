@@ -4,15 +4,15 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.MemberOp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
-import dev.parley.client.LiveEventRecords.NewMessageImpl;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.Retries;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.LyingNode;
+import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
+import dev.parley.client.http.Retries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

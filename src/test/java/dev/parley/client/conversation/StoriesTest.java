@@ -10,7 +10,7 @@ import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.content.Content;
 import dev.parley.client.store.StoredMessage;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;

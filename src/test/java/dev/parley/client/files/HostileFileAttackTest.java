@@ -19,7 +19,7 @@ import dev.parley.client.files.FileException.Reason;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,13 +4,13 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.SignedRequests;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.LyingNode;
+import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.SignedRequests;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;

@@ -7,11 +7,11 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.Signed;
 import java.util.Arrays;
 import java.util.List;
 

@@ -11,7 +11,7 @@ import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

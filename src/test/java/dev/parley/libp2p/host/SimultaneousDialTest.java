@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.Latency;
 import dev.parley.libp2p.sim.SimOptions;
 import io.vertx.core.Future;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -3,11 +3,11 @@ package dev.parley.libp2p.identify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Connection;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
-import dev.parley.libp2p.PublicKey;
 import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PublicKey;
 import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Future;

@@ -1,12 +1,12 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.libp2p.Connection;
-import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;

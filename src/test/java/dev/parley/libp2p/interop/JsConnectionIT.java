@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.TestSize;
 import dev.parley.libp2p.Connection;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.interop.JsPeer.Introduction;
 import dev.parley.libp2p.interop.PeerPair.Kind;
+import dev.parley.libp2p.keys.KeyType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

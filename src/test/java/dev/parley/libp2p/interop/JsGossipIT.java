@@ -2,12 +2,12 @@ package dev.parley.libp2p.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.PubSubMessage;
+import dev.parley.libp2p.gossipsub.SigningPolicy;
 import dev.parley.libp2p.interop.JavaPeer.Subscription;
 import dev.parley.libp2p.interop.JsPeer.Heard;
-import dev.parley.libp2p.pubsub.SigningPolicy;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.pubsub.PubSubMessage;
 import dev.parley.libp2p.wire.ProtoWriter;
 import dev.parley.protocol.Blake3;
 import java.nio.charset.StandardCharsets;

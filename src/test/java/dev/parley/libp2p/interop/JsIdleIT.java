@@ -3,7 +3,7 @@ package dev.parley.libp2p.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Connection;
-import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.keys.KeyType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

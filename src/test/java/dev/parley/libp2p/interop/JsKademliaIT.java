@@ -2,8 +2,8 @@ package dev.parley.libp2p.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.kad.PeerAddresses;
+import dev.parley.libp2p.keys.KeyType;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.interop;
 
-import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.keys.KeyType;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

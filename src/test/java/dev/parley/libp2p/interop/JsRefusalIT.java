@@ -3,12 +3,12 @@ package dev.parley.libp2p.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -2,8 +2,8 @@ package dev.parley.libp2p.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.interop.PeerPair.Kind;
+import dev.parley.libp2p.keys.KeyType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

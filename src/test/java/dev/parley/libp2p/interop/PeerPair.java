@@ -1,6 +1,6 @@
 package dev.parley.libp2p.interop;
 
-import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.keys.KeyType;
 import java.util.function.UnaryOperator;
 
 /** A host of ours and a peer of js-libp2p that are connected. */

@@ -2,8 +2,8 @@ package dev.parley.libp2p.interop;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.pubsub.SigningPolicy;
+import dev.parley.libp2p.gossipsub.SigningPolicy;
+import dev.parley.libp2p.keys.KeyType;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.Future;
 import java.util.ArrayList;

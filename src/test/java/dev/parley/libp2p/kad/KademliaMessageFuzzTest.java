@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.ArrayList;
 import java.util.Arrays;

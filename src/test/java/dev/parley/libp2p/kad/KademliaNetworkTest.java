@@ -3,7 +3,7 @@ package dev.parley.libp2p.kad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.sim.Latency;
 import dev.parley.libp2p.sim.SimOptions;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.FramedStream;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.sim.Cluster;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;

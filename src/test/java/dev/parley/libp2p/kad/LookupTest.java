@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.TestSize;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

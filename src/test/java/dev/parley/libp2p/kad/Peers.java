@@ -1,7 +1,7 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.Random;
 
 /** Names and addresses by the number. */

@@ -3,8 +3,8 @@ package dev.parley.libp2p.kad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

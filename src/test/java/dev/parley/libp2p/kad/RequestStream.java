@@ -1,7 +1,7 @@
 package dev.parley.libp2p.kad;
 
-import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.libp2p.wire.ProtoWriter;
 import io.vertx.core.buffer.Buffer;

@@ -3,9 +3,9 @@ package dev.parley.libp2p.kad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.kad.RoutingTable.Place;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

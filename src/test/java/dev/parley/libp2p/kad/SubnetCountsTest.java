@@ -3,8 +3,8 @@ package dev.parley.libp2p.kad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.libp2p.IpNetwork;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.IpNetwork;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
 import java.util.List;
 import org.junit.jupiter.api.Test;

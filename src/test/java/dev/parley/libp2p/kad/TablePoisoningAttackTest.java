@@ -2,7 +2,7 @@ package dev.parley.libp2p.kad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.Cluster;
 import java.util.ArrayList;
 import java.util.List;

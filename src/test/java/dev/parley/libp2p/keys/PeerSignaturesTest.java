@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.PublicKey;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Random;

@@ -2,11 +2,11 @@ package dev.parley.libp2p.multistream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pVectors;
 import dev.parley.libp2p.LinkPair;
+import dev.parley.libp2p.transport.Duplex;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.RawConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

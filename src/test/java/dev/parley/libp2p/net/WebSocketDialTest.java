@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.ConnectProxy;
 import dev.parley.FreePort;
 import dev.parley.crypto.SelfSigned;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.Wait;
 import dev.parley.base.netty.Channels;
 import dev.parley.libp2p.ConnectionLimits;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;

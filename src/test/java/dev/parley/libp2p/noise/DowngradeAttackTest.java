@@ -4,7 +4,7 @@ import static dev.parley.libp2p.noise.NoiseTest.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.transport.Security.Secured;
 import dev.parley.libp2p.wire.ProtoWriter;
 import io.vertx.core.Future;
 import java.util.Random;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.transport.Security.Secured;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;

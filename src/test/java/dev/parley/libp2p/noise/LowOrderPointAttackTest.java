@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.transport.Security.Secured;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.HexFormat;

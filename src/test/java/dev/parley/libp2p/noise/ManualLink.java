@@ -1,6 +1,6 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Duplex;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 

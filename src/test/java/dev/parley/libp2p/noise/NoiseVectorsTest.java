@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.PrivateKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

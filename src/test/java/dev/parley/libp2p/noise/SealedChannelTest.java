@@ -2,10 +2,10 @@ package dev.parley.libp2p.noise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.noise;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.ForwardingDuplex;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.ForwardingDuplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Predicate;
 

@@ -2,16 +2,16 @@ package dev.parley.libp2p.noise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.sim.SimNetwork;
 import dev.parley.libp2p.sim.SimOptions;
 import dev.parley.libp2p.sim.VirtualTime;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Security.Secured;
 import io.vertx.core.Future;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.parley.libp2p.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.List;
 import java.util.stream.IntStream;

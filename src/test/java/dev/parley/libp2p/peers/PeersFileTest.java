@@ -3,7 +3,7 @@ package dev.parley.libp2p.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.PeersFile.Entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.parley.libp2p.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

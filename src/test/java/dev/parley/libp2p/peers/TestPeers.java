@@ -1,7 +1,7 @@
 package dev.parley.libp2p.peers;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.PeerId;
 import java.nio.ByteBuffer;
 
 /** Names of peers that nobody has the keys of. */

@@ -3,9 +3,9 @@ package dev.parley.libp2p.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.ForwardingDuplex;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.ForwardingDuplex;
+import dev.parley.libp2p.transport.RawConnection;
 
 /** Something on top of a link, with the addresses of the link. */
 record DuplexLink(Duplex duplex, RawConnection link) implements RawConnection, ForwardingDuplex {

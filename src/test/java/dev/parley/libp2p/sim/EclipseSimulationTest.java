@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.TestSize;
-import dev.parley.libp2p.FramedStream;
-import dev.parley.libp2p.FramedStream.Prefix;
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.kad.PeerAddresses;
-import dev.parley.libp2p.pubsub.GossipOptions;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.wire.ProtoWriter;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.TestSize;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.pubsub.GossipOptions;
+import dev.parley.libp2p.gossipsub.GossipOptions;
+import dev.parley.libp2p.keys.PeerId;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.PubSub;
-import dev.parley.libp2p.PubSubMessage;
-import dev.parley.libp2p.Topic;
-import dev.parley.libp2p.Validation;
-import dev.parley.libp2p.pubsub.GossipOptions;
-import dev.parley.libp2p.pubsub.GossipSub;
-import dev.parley.libp2p.pubsub.MeshOptions;
+import dev.parley.libp2p.gossipsub.GossipOptions;
+import dev.parley.libp2p.gossipsub.GossipSub;
+import dev.parley.libp2p.gossipsub.MeshOptions;
+import dev.parley.libp2p.pubsub.PubSub;
+import dev.parley.libp2p.pubsub.PubSubMessage;
+import dev.parley.libp2p.pubsub.Topic;
+import dev.parley.libp2p.pubsub.Validation;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.kad.Kademlia;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.kad.KademliaStats;
 import dev.parley.libp2p.kad.PeerAddresses;
+import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,14 +1,14 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.Copy;
-import dev.parley.libp2p.Duplex;
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.noise.Noise;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import dev.parley.libp2p.yamux.YamuxOptions;
 import dev.parley.libp2p.yamux.YamuxSession;
 import io.vertx.core.Future;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Transport;
 import dev.parley.libp2p.net.WebSocketServerTransport;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

@@ -1,13 +1,13 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.PublicKey;
-import dev.parley.libp2p.Security;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.keys.PublicKey;
+import dev.parley.libp2p.transport.Duplex;
+import dev.parley.libp2p.transport.Security;
 import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import dev.parley.libp2p.wire.Varint;

@@ -2,13 +2,13 @@ package dev.parley.libp2p.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Security.Secured;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Security.Secured;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

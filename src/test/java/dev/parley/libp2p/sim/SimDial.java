@@ -3,8 +3,8 @@ package dev.parley.libp2p.sim;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.RawConnection;
 import dev.parley.libp2p.sim.SimHost.Listening;
+import dev.parley.libp2p.transport.RawConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.RawConnection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.parley.libp2p.sim;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.transport.Transport;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

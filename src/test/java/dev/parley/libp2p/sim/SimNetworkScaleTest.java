@@ -3,9 +3,9 @@ package dev.parley.libp2p.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.netty.buffer.Unpooled;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;

@@ -1,13 +1,13 @@
 package dev.parley.libp2p.sim;
 
-import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.RawConnection;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.AddressProtocol;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.sim.SimHost.Listening;
+import dev.parley.libp2p.transport.RawConnection;
+import dev.parley.libp2p.transport.Transport;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.TestSize;
+import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.kad.KademliaOptions;
-import dev.parley.libp2p.pubsub.GossipOptions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.parley.libp2p.sim;
 
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.transport.Transport;
 import io.vertx.core.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

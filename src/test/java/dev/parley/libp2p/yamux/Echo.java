@@ -1,6 +1,6 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.libp2p.Duplex;
+import dev.parley.libp2p.transport.Duplex;
 
 /** Sends back what it reads, and no faster than it is read. */
 final class Echo {

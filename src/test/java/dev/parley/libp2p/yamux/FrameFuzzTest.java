@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.LinkPair;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Random;

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.libp2p.Duplex;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.Unpooled;
 
 /** Writes as much as it may as fast as it may, and ends. */

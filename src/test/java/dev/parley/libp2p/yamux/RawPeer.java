@@ -1,8 +1,8 @@
 package dev.parley.libp2p.yamux;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.parley.libp2p.yamux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Duplex;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;

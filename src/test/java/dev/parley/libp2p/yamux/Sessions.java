@@ -1,10 +1,10 @@
 package dev.parley.libp2p.yamux;
 
 import dev.parley.Copy;
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.transport.Duplex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

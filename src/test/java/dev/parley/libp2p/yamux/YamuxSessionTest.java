@@ -3,12 +3,12 @@ package dev.parley.libp2p.yamux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.libp2p.Duplex;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.LinkPair;
 import dev.parley.libp2p.sim.Latency;
 import dev.parley.libp2p.sim.SimOptions;
+import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;

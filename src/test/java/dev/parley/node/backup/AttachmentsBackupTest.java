@@ -9,7 +9,7 @@ import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FileStore;
 import dev.parley.node.files.SampleFile;
 import dev.parley.node.store.Records;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

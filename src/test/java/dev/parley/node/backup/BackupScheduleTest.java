@@ -3,8 +3,8 @@ package dev.parley.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.backup.BackupJob.Result;
 import dev.parley.node.backup.Manifest.Entry;
-import dev.parley.node.store.Verifier;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.store.integrity.Verifier;
 import dev.parley.protocol.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

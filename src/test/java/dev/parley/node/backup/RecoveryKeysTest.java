@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.crypto.SigningKey;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
-import dev.parley.node.network.Founding;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.node.membership.Founding;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;

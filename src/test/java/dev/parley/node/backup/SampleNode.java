@@ -1,15 +1,15 @@
 package dev.parley.node.backup;
 
-import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
-import dev.parley.node.NodeOptions;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.parley.node.export;
 
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

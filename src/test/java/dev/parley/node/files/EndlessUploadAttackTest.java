@@ -9,7 +9,7 @@ import dev.parley.node.store.Records;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.records.FileRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

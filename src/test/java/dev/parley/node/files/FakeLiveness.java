@@ -3,7 +3,7 @@ package dev.parley.node.files;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreException;
-import dev.parley.protocol.FileRef;
+import dev.parley.protocol.records.FileRef;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -13,7 +13,7 @@ import dev.parley.node.bus.files.FileWanted;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreException;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package dev.parley.node.http;
 
-import dev.parley.node.http.pages.Resources;
 import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.site.Resources;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;

@@ -2,9 +2,9 @@ package dev.parley.node.http;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.config.NodeOptions;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

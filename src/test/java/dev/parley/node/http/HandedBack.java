@@ -1,10 +1,10 @@
 package dev.parley.node.http;
 
 import dev.parley.node.http.api.RecordJsonWriter;
-import dev.parley.protocol.JsonWriter;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.parley.node.http;
 import com.sun.management.OperatingSystemMXBean;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

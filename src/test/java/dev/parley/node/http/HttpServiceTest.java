@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.BusCodec;
-import dev.parley.node.http.monitor.NodeDescription;
-import dev.parley.node.http.network.EntranceOptions;
+import dev.parley.node.http.membership.EntranceOptions;
 import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.protocol.NodeId;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 
 import dev.parley.Copy;
 import dev.parley.crypto.SelfSigned;
-import dev.parley.node.http.push.PushNetwork;
-import dev.parley.node.http.push.PushOptions;
+import dev.parley.node.push.PushNetwork;
+import dev.parley.node.push.PushOptions;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

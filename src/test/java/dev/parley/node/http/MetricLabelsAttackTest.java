@@ -6,7 +6,7 @@ import static dev.parley.node.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.network.NetworkState.Peer;
-import dev.parley.node.http.monitor.NetworkMetrics;
+import dev.parley.node.monitoring.NetworkMetrics;
 import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

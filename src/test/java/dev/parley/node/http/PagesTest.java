@@ -3,10 +3,10 @@ package dev.parley.node.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.monitor.Problem;
-import dev.parley.node.http.pages.Article;
-import dev.parley.node.http.pages.DocsLocation;
-import dev.parley.node.http.pages.Documentation;
+import dev.parley.node.monitoring.Problem;
+import dev.parley.node.site.Article;
+import dev.parley.node.site.DocsLocation;
+import dev.parley.node.site.Documentation;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.push.PublicAddress;
-import dev.parley.node.http.push.PushNetwork;
-import dev.parley.node.http.push.PushOptions;
+import dev.parley.node.push.PublicAddress;
+import dev.parley.node.push.PushNetwork;
+import dev.parley.node.push.PushOptions;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.InvalidSetting;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.http.TestUser.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -3,8 +3,8 @@ package dev.parley.node.http;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.protocol.Message;
-import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RandomRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

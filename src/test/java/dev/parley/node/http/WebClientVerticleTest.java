@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.parley.node.http.TestUser.Reply;
-import dev.parley.node.http.pages.ClientFiles;
+import dev.parley.node.site.ClientFiles;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RandomRecords;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpRequest;

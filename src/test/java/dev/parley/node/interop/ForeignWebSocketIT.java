@@ -3,13 +3,13 @@ package dev.parley.node.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.interop.JsOptions;
 import dev.parley.libp2p.interop.JsStack;
-import dev.parley.node.NodeOptions;
 import dev.parley.node.certificates.TestCertificate;
+import dev.parley.node.config.NodeOptions;
 import dev.parley.node.interop.JsNode.Session;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

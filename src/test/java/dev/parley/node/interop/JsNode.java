@@ -1,14 +1,14 @@
 package dev.parley.node.interop;
 
 import dev.parley.crypto.SigningKey;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.interop.JsOptions;
 import dev.parley.libp2p.interop.JsPeer;
 import dev.parley.libp2p.interop.JsStack;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.RecordCodec;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Copy;
 import dev.parley.libp2p.ConnectionRules;
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.kad.KademliaMode;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.sim.Cluster;
-import dev.parley.node.NetworkOptions;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.config.NetworkOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

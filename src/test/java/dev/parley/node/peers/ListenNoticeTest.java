@@ -2,9 +2,9 @@ package dev.parley.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.node.NetworkOptions;
-import dev.parley.node.NodeConfig;
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.node.config.NetworkOptions;
+import dev.parley.node.config.NodeConfig;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.Map;

@@ -3,14 +3,14 @@ package dev.parley.node.peers;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.Multiaddr;
-import dev.parley.node.NetworkOptions;
-import dev.parley.node.NodeOptions;
-import dev.parley.node.NodeRole;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.Parley;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.config.NetworkOptions;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.protocol.Access;
 import io.vertx.core.Future;

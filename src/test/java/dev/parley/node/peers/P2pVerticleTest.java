@@ -4,7 +4,6 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.Author;
-import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.node.bus.Addresses;
@@ -13,8 +12,9 @@ import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.Message;
+import dev.parley.node.config.NodeRole;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(VertxExtension.class)
 class P2pVerticleTest {
 
-  private static final String GOSSIP = "java:dev.parley.node.replication.gossip.GossipVerticle";
-  private static final String SYNC = "java:dev.parley.node.replication.sync.SyncVerticle";
+  private static final String GOSSIP = "java:dev.parley.node.gossip.GossipVerticle";
+  private static final String SYNC = "java:dev.parley.node.sync.SyncVerticle";
   private static final long MINUTE = 60_000;
 
   @TempDir private Path directory;

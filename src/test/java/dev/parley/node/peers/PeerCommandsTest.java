@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.Copy;
 import dev.parley.ExpectedErrors;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.Author;
-import dev.parley.node.NetworkOptions;
-import dev.parley.node.NodeOptions;
-import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
@@ -22,9 +19,12 @@ import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.bus.network.PeerDifferences.DayCounts;
 import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
 import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
+import dev.parley.node.config.NetworkOptions;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.protocol.Access;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -212,7 +212,7 @@ class PeerCommandsTest {
 
   private void write(Parley node, int author, long time) {
     Author alice = new Author(author, node.peerId());
-    dev.parley.protocol.Message message =
+    dev.parley.protocol.records.Message message =
         Author.stamped(alice.message(new Author(9, node.peerId()).address(), "hi", time));
     Submission submission = new Submission(List.of(message), Submission.Source.REPLICA, false);
     await(vertx.eventBus().request(Addresses.of(node.peerId()).writer(), submission));

@@ -1,11 +1,11 @@
 package dev.parley.node.peers;
 
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.pubsub.GossipOptions;
-import dev.parley.node.replication.gossip.RecordGossip;
-import dev.parley.node.replication.intake.RecordVerifier;
-import dev.parley.node.replication.sync.Sync;
-import dev.parley.node.replication.sync.SyncOptions;
+import dev.parley.libp2p.gossipsub.GossipOptions;
+import dev.parley.node.gossip.RecordGossip;
+import dev.parley.node.replication.verification.RecordVerifier;
+import dev.parley.node.sync.Sync;
+import dev.parley.node.sync.SyncOptions;
 
 /** Gossip and sync without their verticles, for hosts that run in virtual time. */
 public final class SimulatedPeers {

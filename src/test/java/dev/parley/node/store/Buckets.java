@@ -1,7 +1,7 @@
 package dev.parley.node.store;
 
 import dev.parley.node.store.rows.Column;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedSet;

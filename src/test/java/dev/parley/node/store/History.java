@@ -6,17 +6,17 @@ import dev.parley.node.store.rows.ConflictOrder;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ public final class History {
     }
   }
 
-  static ChatKind kind(int group) {
+  public static ChatKind kind(int group) {
     return group == 1 || group == WITH_RESPONSES ? ChatKind.CHANNEL : ChatKind.GROUP;
   }
 

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.store.read.RecordSnapshot;
 import dev.parley.node.store.rows.Column;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Message;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

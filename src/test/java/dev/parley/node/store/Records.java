@@ -4,23 +4,23 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Directive;
-import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.Term;
-import dev.parley.protocol.Terms;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ public final class Records {
     return NodeId.ofPublicKey(key);
   }
 
-  static Signature signature(long seed) {
+  public static Signature signature(long seed) {
     byte[] bytes = new byte[Signature.LENGTH];
     new Random(seed).nextBytes(bytes);
     bytes[32] &= 0x3f;
@@ -220,7 +220,7 @@ public final class Records {
    * Two messages of one dialog whose ids begin with the same four bytes, found as an attacker would
    * find them: among some hundred thousand there is such a pair.
    */
-  static List<Message> colliding(Address from, Address to, long hlc) {
+  public static List<Message> colliding(Address from, Address to, long hlc) {
     return COLLISIONS.computeIfAbsent(List.of(from, to, hlc), key -> findCollision(from, to, hlc));
   }
 

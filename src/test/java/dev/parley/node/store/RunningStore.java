@@ -12,8 +12,11 @@ import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.events.EventVerticle;
-import dev.parley.protocol.HybridClock;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.node.store.read.ReaderVerticle;
+import dev.parley.node.store.read.StoreReads;
+import dev.parley.node.store.write.WriterVerticle;
+import dev.parley.protocol.clock.HybridClock;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
@@ -31,8 +34,8 @@ public final class RunningStore {
 
   final Vertx vertx;
   public final Addresses addresses;
-  final Queue<SignedRecord> committed = new ConcurrentLinkedQueue<>();
-  final AtomicInteger queued = new AtomicInteger();
+  public final Queue<SignedRecord> committed = new ConcurrentLinkedQueue<>();
+  public final AtomicInteger queued = new AtomicInteger();
   private final WriterVerticle verticle;
   private String writer;
 
@@ -73,7 +76,7 @@ public final class RunningStore {
         .setWorkerPoolSize(1);
   }
 
-  Future<Outcomes> submit(Source source, boolean untilDurable, SignedRecord... records) {
+  public Future<Outcomes> submit(Source source, boolean untilDurable, SignedRecord... records) {
     Submission submission = new Submission(List.of(records), source, untilDurable);
     return vertx.eventBus().<Outcomes>request(addresses.writer(), submission).map(Message::body);
   }
@@ -82,12 +85,12 @@ public final class RunningStore {
     return submit(Source.LOCAL, false, records);
   }
 
-  <T> Future<T> ask(Query query) {
+  public <T> Future<T> ask(Query query) {
     return vertx.eventBus().<T>request(addresses.reader(), query).map(Message::body);
   }
 
   /** Keeps the writer's only thread busy until the latch is released. */
-  CountDownLatch holdWriter() throws InterruptedException {
+  public CountDownLatch holdWriter() throws InterruptedException {
     return hold(addresses.writer());
   }
 
@@ -111,11 +114,11 @@ public final class RunningStore {
     return release;
   }
 
-  void expireNow() {
+  public void expireNow() {
     verticle.expireNow();
   }
 
-  Future<Void> undeployWriter() {
+  public Future<Void> undeployWriter() {
     return vertx.undeploy(writer);
   }
 }

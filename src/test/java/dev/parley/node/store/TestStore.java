@@ -15,7 +15,12 @@ import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.group.RosterTracker;
+import dev.parley.node.store.integrity.Verifier;
 import dev.parley.node.store.purge.PurgeFilter;
+import dev.parley.node.store.read.StoreReads;
+import dev.parley.node.store.read.SyncReads;
+import dev.parley.node.store.retention.ExpiryClock;
+import dev.parley.node.store.retention.Retention;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.GroupRow;
@@ -24,19 +29,20 @@ import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.RecentMessagesCache;
 import dev.parley.node.store.rows.SyncIndex;
+import dev.parley.node.store.write.RecordWrites;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.clock.HybridClock;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,14 +63,14 @@ public final class TestStore implements AutoCloseable {
   public final Database database;
   public final MerkleTrees trees;
   public final SyncIndex index;
-  final HybridClock clock;
-  final RecentMessagesCache recentMessages = new RecentMessagesCache();
+  public final HybridClock clock;
+  public final RecentMessagesCache recentMessages = new RecentMessagesCache();
   public final RecordWrites writes;
   public final RosterTracker roster;
   final PurgeFilter purged;
   public final StoreReads reads;
-  final SyncReads sync;
-  final ExpiryClock expiryClock;
+  public final SyncReads sync;
+  public final ExpiryClock expiryClock;
   public final Retention retention;
   final StoreHealth health = new StoreHealth();
 
@@ -194,12 +200,12 @@ public final class TestStore implements AutoCloseable {
   }
 
   /** The newest messages of a dialog, newest first. */
-  List<Message> dialog(Address one, Address other) {
+  public List<Message> dialog(Address one, Address other) {
     return messages(one, Ids.dmChat(one, other), other);
   }
 
   /** The newest messages of a group that {@code reader} sees, newest first. */
-  List<Message> group(Address reader, Hash chat) {
+  public List<Message> group(Address reader, Hash chat) {
     return messages(reader, chat, null);
   }
 
@@ -209,11 +215,11 @@ public final class TestStore implements AutoCloseable {
   }
 
   /** A live file as a reader finds it, or null. */
-  LiveFile file(FileRef ref, Address reader) {
+  public LiveFile file(FileRef ref, Address reader) {
     return ((OptionalAnswer.File) reads.answer(new Query.FileOf(ref, reader))).file();
   }
 
-  long bytesOf(Address author) {
+  public long bytesOf(Address author) {
     return (Long) reads.answer(new Query.StoredBy(author));
   }
 

@@ -13,7 +13,7 @@ import dev.parley.node.store.db.Durability;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;

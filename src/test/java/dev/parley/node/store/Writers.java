@@ -1,5 +1,6 @@
 package dev.parley.node.store;
 
+import dev.parley.node.store.write.WriterVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;

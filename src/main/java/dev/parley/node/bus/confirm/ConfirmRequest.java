@@ -1,6 +1,6 @@
 package dev.parley.node.bus.confirm;
 
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package dev.parley.node.bus.events;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 
 /**
  * A change that concerns one user: a message, a membership op, a read position or an identity.

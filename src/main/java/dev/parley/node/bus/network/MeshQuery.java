@@ -1,8 +1,8 @@
 package dev.parley.node.bus.network;
 
 import dev.parley.node.bus.Outcomes;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import java.util.List;
 
 /**

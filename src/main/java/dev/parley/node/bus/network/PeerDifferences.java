@@ -1,7 +1,7 @@
 package dev.parley.node.bus.network;
 
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import java.util.List;
 
 /**

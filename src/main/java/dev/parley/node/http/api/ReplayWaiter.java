@@ -4,7 +4,7 @@ import dev.parley.base.Backoff;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.WriterClient;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.parley.node.http.api;
 
 import dev.parley.node.bus.events.SignalClient;
+import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.request.Endpoint;
-import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.SmallBody;
-import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.signal.Signal;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.parley.node.http.api;
 
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.Future;
 
 /** What a private node does about a leave of its roster that names a successor. */

@@ -2,8 +2,8 @@ package dev.parley.node.http.api;
 
 import dev.parley.node.bus.Query;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;

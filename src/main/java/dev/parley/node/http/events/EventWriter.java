@@ -4,12 +4,12 @@ import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.node.http.api.RecordJsonWriter;
-import dev.parley.protocol.Identity;
-import dev.parley.protocol.JsonWriter;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.buffer.Buffer;
 

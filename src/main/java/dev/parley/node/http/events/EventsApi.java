@@ -1,8 +1,8 @@
 package dev.parley.node.http.events;
 
+import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.HttpCall;
 import io.vertx.core.http.HttpHeaders;

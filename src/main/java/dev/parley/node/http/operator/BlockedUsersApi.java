@@ -7,7 +7,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.SmallBody;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.bus.network.PeerDifferences.DayCounts;
 import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
 import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
-import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.codec.JsonWriter;
 import java.time.LocalDate;
 
 /** Writes what differs between the node and a peer. */

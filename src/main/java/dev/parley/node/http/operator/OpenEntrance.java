@@ -1,8 +1,8 @@
 package dev.parley.node.http.operator;
 
+import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.Entrance;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.WriteLimit;

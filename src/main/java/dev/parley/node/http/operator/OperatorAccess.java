@@ -1,10 +1,11 @@
 package dev.parley.node.http.operator;
 
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.authentication.ReplayGuard;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.node.http.server.Authenticator;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.codec.JsonWriter;
 import java.time.InstantSource;
 
 /** Access control for the operator endpoints. */

@@ -1,9 +1,9 @@
 package dev.parley.node.http.operator;
 
-import dev.parley.node.http.monitor.HealthMonitor;
-import dev.parley.node.http.monitor.PeerView;
-import dev.parley.node.http.monitor.Problem;
-import dev.parley.protocol.Domain;
+import dev.parley.node.monitoring.HealthMonitor;
+import dev.parley.node.monitoring.PeerView;
+import dev.parley.node.monitoring.Problem;
+import dev.parley.protocol.records.Domain;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package dev.parley.node.http.operator;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
+import dev.parley.node.http.authentication.OneTimeCode;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;

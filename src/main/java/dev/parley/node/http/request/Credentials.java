@@ -2,12 +2,12 @@ package dev.parley.node.http.request;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.SigningString;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 

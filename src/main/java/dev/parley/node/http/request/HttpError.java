@@ -5,7 +5,7 @@ import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;

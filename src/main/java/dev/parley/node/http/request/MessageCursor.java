@@ -3,7 +3,7 @@ package dev.parley.node.http.request;
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 

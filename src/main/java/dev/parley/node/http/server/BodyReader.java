@@ -3,7 +3,7 @@ package dev.parley.node.http.server;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

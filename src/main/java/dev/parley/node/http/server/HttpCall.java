@@ -2,7 +2,6 @@ package dev.parley.node.http.server;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Buffers;
-import dev.parley.node.http.gzip.Gzip;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
@@ -11,7 +10,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.codec.JsonWriter;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -2,12 +2,13 @@ package dev.parley.node.http.server;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.JsonWriter;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -79,7 +80,7 @@ public final class HttpExchange {
     return request.response();
   }
 
-  RoutedRequest routed() {
+  public RoutedRequest routed() {
     return routed;
   }
 
@@ -166,11 +167,11 @@ public final class HttpExchange {
   }
 
   /** See {@link Authenticator#verifyOnly}. */
-  boolean verifiesOnly() {
+  public boolean verifiesOnly() {
     return verifiesOnly;
   }
 
-  void verifiesOnly(boolean only) {
+  public void verifiesOnly(boolean only) {
     this.verifiesOnly = only;
   }
 

@@ -110,7 +110,7 @@ public final class OpenConnections {
   }
 
   /** Call this on the connection's event loop when the signature of a member is verified. */
-  static void usedBy(HttpConnection connection, Address member) {
+  public static void usedBy(HttpConnection connection, Address member) {
     Client client = Channels.of(connection).attr(ANONYMOUS).get();
     if (client != null) {
       client.moveTo(member);

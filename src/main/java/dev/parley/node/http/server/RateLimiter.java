@@ -80,7 +80,7 @@ public final class RateLimiter {
   }
 
   /** Returns tokens that were taken. */
-  void giveBack(Object key, int tokens) {
+  public void giveBack(Object key, int tokens) {
     AtomicLong bucket = fullAt.getIfPresent(key);
     if (bucket != null) {
       bucket.addAndGet(-tokenNanos * Math.min(tokens, burst));
@@ -88,7 +88,7 @@ public final class RateLimiter {
   }
 
   /** Takes tokens for work that is done already. The key may then owe up to a full bucket. */
-  void overdraw(Object key, int tokens) {
+  public void overdraw(Object key, int tokens) {
     if (off) {
       return;
     }
@@ -106,7 +106,7 @@ public final class RateLimiter {
    *
    * @param whose what the key is, for the error
    */
-  void charge(Object key, int tokens, String whose, HttpServerResponse response) {
+  public void charge(Object key, int tokens, String whose, HttpServerResponse response) {
     long wait = take(key, tokens);
     putHeaders(key, response);
     if (wait > 0) {

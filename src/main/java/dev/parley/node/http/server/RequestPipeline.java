@@ -1,15 +1,15 @@
 package dev.parley.node.http.server;
 
 import dev.parley.base.async.Alarm;
-import dev.parley.node.http.pool.Readiness;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.Siblings;
+import dev.parley.node.pool.Readiness;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;

@@ -49,7 +49,7 @@ public record RoutedRequest(
   }
 
   /** The path and query as the client has signed them: as it sent them, but without the prefix. */
-  String signedTarget() {
+  public String signedTarget() {
     HttpServerRequest request = request();
     String prefix = prefix();
     if (prefix.isEmpty()) {

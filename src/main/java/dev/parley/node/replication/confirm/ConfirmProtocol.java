@@ -1,9 +1,9 @@
 package dev.parley.node.replication.confirm;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.RecordCodec;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

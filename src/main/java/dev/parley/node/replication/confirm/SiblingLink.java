@@ -2,7 +2,7 @@ package dev.parley.node.replication.confirm;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.RequestChannel;
+import dev.parley.libp2p.request.RequestChannel;
 import dev.parley.node.bus.confirm.ConfirmRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

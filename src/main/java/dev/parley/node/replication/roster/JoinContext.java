@@ -2,10 +2,10 @@ package dev.parley.node.replication.roster;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.RequestOptions;
-import dev.parley.libp2p.Requests;
+import dev.parley.libp2p.request.RequestOptions;
+import dev.parley.libp2p.request.Requests;
 import dev.parley.node.bus.RosterQuery;
-import dev.parley.node.replication.intake.RecordVerifier;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,7 +1,7 @@
 package dev.parley.node.replication.roster;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
 import io.vertx.core.buffer.Buffer;

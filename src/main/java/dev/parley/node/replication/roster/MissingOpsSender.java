@@ -1,8 +1,8 @@
 package dev.parley.node.replication.roster;
 
 import dev.parley.node.bus.RosterQuery;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

@@ -2,7 +2,7 @@ package dev.parley.node.replication.roster;
 
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.peers.Reach;
 import java.net.URI;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.parley.node.replication.roster;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.bus.RosterSummary;

@@ -1,6 +1,6 @@
 package dev.parley.node.replication.roster;
 
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.net.URI;

@@ -2,9 +2,9 @@ package dev.parley.node.replication.roster;
 
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
-import dev.parley.libp2p.PeerId;
-import dev.parley.protocol.Domain;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.replication.roster.JoinRequest.Verdict;
 import dev.parley.protocol.Address;

@@ -4,7 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;

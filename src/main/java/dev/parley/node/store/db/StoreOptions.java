@@ -2,7 +2,7 @@ package dev.parley.node.store.db;
 
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.records.NetworkSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;

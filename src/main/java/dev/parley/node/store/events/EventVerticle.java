@@ -8,7 +8,7 @@ import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.node.store.db.Workers;
-import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -4,8 +4,8 @@ import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Arrival;
 import dev.parley.node.store.rows.ArrivalLog;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.clock.HybridClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -6,8 +6,8 @@ import dev.parley.node.store.db.RefusedQuery;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Group;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.signal.Signal;
 import dev.parley.protocol.signal.SignalGate;
 

@@ -7,16 +7,16 @@ import dev.parley.node.store.rows.OpPlace;
 import dev.parley.node.store.rows.OpPlace.Part;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Grant;
-import dev.parley.protocol.Group;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.Seniority;
+import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.Group;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.membership.LimitedAdd;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.membership.Seniority;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -29,8 +29,9 @@ import org.rocksdb.RocksDBException;
  * author had not seen, such as the removal of an admin who was active at the same time. Then the
  * group must be replayed.
  *
- * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no op of the
- * trunk names yet. Each method that returns a boolean returns false if the group must be replayed.
+ * <p>The rules are those of {@link dev.parley.protocol.membership.GroupState}, for an op that no op
+ * of the trunk names yet. Each method that returns a boolean returns false if the group must be
+ * replayed.
  */
 final class IncrementalUpdate {
 

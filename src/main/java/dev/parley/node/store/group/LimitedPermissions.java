@@ -8,12 +8,12 @@ import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.membership.LimitedAdd;
+import dev.parley.protocol.membership.Membership;
 import java.util.Objects;
 
 /**

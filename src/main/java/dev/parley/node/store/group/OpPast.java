@@ -2,9 +2,9 @@ package dev.parley.node.store.group;
 
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPlace;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

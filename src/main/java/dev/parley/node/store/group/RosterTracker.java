@@ -8,7 +8,7 @@ import dev.parley.node.store.rows.RetiredKeys;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;

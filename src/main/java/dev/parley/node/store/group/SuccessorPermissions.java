@@ -6,12 +6,12 @@ import dev.parley.node.store.rows.MemberRow;
 import dev.parley.node.store.rows.RetiredKeys;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Grant;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.records.MemberOp;
 import java.util.List;
 
 /**

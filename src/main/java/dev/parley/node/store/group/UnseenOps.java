@@ -3,7 +3,7 @@ package dev.parley.node.store.group;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPlace;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Seniority;
+import dev.parley.protocol.membership.Seniority;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -7,10 +7,10 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 

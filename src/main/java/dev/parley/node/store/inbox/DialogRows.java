@@ -9,7 +9,7 @@ import dev.parley.node.store.rows.MessageKeys;
 import dev.parley.node.store.rows.MessageValue;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.util.Arrays;
 import java.util.Map;
 import org.rocksdb.RocksDBException;

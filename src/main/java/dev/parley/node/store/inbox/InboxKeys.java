@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 

@@ -10,8 +10,8 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
 import org.rocksdb.RocksDBException;
 
 /**

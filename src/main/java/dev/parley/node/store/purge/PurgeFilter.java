@@ -6,10 +6,10 @@ import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SignedRecord;
 
 /**
  * Says which records the purges of one store take now. Any thread may ask; the {@link Purger} keeps

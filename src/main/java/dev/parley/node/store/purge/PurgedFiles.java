@@ -1,11 +1,11 @@
 package dev.parley.node.store.purge;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.FileRecord;
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.RecordCodec;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -1,14 +1,14 @@
 package dev.parley.node.store.purge;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.Term;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.Term;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

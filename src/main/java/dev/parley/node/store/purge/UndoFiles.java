@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.parley.base.SecretFile;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.protocol.RecordCodec;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.File;

@@ -10,7 +10,7 @@ import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.ReadMark;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.ReadMark;
+import dev.parley.protocol.records.SignedRecord;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 

@@ -2,8 +2,8 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;

@@ -2,8 +2,8 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.FileRecord;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.Pieces;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 

@@ -3,7 +3,7 @@ package dev.parley.node.store.rows;
 import dev.parley.node.store.db.DatabaseLayout;
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import dev.parley.node.store.inbox.InboxKeys;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import java.util.List;
 
 /** The column families, with the length of the key prefix that their bloom filters use. */

@@ -1,7 +1,7 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.Comparator;
 
 /** Decides which of two copies of a record is kept, the same on all nodes. */

@@ -1,6 +1,6 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

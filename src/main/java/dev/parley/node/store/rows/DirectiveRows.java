@@ -2,9 +2,9 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.Message;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 

@@ -2,7 +2,7 @@ package dev.parley.node.store.rows;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.nio.ByteBuffer;
 
 /**

@@ -3,9 +3,9 @@ package dev.parley.node.store.rows;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Seniority;
+import dev.parley.protocol.membership.LimitedAdd;
+import dev.parley.protocol.membership.Seniority;
 import java.nio.ByteBuffer;
 
 /** The stored form of a {@link LimitedAdd}. Its key and its id are in the row's key. */

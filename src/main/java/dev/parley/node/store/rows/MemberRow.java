@@ -2,11 +2,11 @@ package dev.parley.node.store.rows;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Grant;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Seniority;
+import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.membership.Seniority;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

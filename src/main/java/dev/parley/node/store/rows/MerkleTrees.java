@@ -1,7 +1,7 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Fingerprint;
 import java.util.EnumMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.parley.node.bus.MessageRange;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Seniority;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.membership.Seniority;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;

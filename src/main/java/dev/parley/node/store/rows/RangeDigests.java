@@ -2,7 +2,7 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
 import dev.parley.protocol.sync.RangeDigest;
 import java.math.BigInteger;

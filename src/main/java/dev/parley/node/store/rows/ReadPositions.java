@@ -2,9 +2,9 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.CborReader;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.codec.CborReader;
 import java.util.ArrayList;
 import java.util.List;
 

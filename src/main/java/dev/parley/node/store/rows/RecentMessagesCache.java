@@ -4,9 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.node.bus.Preview;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,8 +1,8 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Grant;
-import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Membership;
+import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.membership.LimitedAdd;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.records.MemberOp;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

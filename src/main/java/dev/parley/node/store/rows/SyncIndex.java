@@ -3,7 +3,7 @@ package dev.parley.node.store.rows;
 import dev.parley.base.Malformed;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.protocol.sync.Range;
 import java.nio.ByteBuffer;

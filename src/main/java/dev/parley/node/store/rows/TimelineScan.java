@@ -1,8 +1,8 @@
 package dev.parley.node.store.rows;
 
 import dev.parley.node.store.db.Database;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.protocol.sync.Range;
 import java.math.BigInteger;

@@ -6,7 +6,7 @@ import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.records.RandomRecords;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.Checkpoint;
 import io.vertx.junit5.VertxExtension;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.node.http.events.StreamQuota.Slot;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.RandomRecords;
+import dev.parley.protocol.records.RandomRecords;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import dev.parley.node.http.TestUser;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.records.FileRecord;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 

@@ -8,7 +8,7 @@ import dev.parley.node.http.RawConnection;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.WebClientVerticle;
 import dev.parley.node.http.server.HttpLimits;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;

@@ -6,7 +6,7 @@ import dev.parley.node.files.SampleFile;
 import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.parley.node.http.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.http.pages.Resources;
+import dev.parley.node.site.Resources;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Set;

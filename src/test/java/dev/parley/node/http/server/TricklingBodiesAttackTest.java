@@ -3,7 +3,7 @@ package dev.parley.node.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.http.server.MemoryBudget.Lease;
-import dev.parley.protocol.Pieces;
+import dev.parley.protocol.records.Pieces;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import dev.parley.node.http.TestNode;
 import dev.parley.node.http.TestUser;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

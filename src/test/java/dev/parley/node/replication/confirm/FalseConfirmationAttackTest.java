@@ -3,14 +3,14 @@ package dev.parley.node.replication.confirm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.RequestOptions;
-import dev.parley.libp2p.Requests;
 import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.request.RequestOptions;
+import dev.parley.libp2p.request.Requests;
 import dev.parley.node.Author;
 import dev.parley.node.bus.confirm.ConfirmResult;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;

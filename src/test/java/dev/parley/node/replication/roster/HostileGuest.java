@@ -2,7 +2,7 @@ package dev.parley.node.replication.roster;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Requests;
+import dev.parley.libp2p.request.Requests;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -3,7 +3,7 @@ package dev.parley.node.replication.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.address.Multiaddr;
 import io.vertx.core.Future;
 import java.lang.reflect.Proxy;
 import java.net.URI;

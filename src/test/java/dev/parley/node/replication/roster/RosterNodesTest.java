@@ -2,17 +2,17 @@ package dev.parley.node.replication.roster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.NetworkSettings;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.NetworkSettings;
+import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;

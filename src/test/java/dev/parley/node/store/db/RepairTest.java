@@ -12,8 +12,8 @@ import dev.parley.node.store.DamagedFiles;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.Store;
-import dev.parley.node.store.Verifier;
-import dev.parley.protocol.Domain;
+import dev.parley.node.store.integrity.Verifier;
+import dev.parley.protocol.records.Domain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +136,7 @@ class RepairTest {
         store.apply(
             List.of(
                 Records.dialog(Records.user(90), Records.user(91), "late " + i, NOW + i)
-                    .stamped(dev.parley.protocol.Hlc.of(NOW + i, 0))),
+                    .stamped(dev.parley.protocol.clock.Hlc.of(NOW + i, 0))),
             Source.REPLICA);
       }
       directory = DamagedFiles.killed(directory, data.resolve("killed").resolve("db"));

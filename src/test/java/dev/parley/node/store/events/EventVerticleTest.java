@@ -13,7 +13,7 @@ import dev.parley.node.store.Records;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

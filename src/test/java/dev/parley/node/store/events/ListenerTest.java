@@ -10,7 +10,7 @@ import dev.parley.node.store.rows.Tag;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.records.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;

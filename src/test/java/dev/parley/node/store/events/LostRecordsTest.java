@@ -12,7 +12,7 @@ import dev.parley.node.store.Records;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

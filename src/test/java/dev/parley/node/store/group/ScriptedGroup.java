@@ -11,12 +11,12 @@ import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Signed;
-import dev.parley.protocol.Terms;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.Terms;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -7,7 +7,7 @@ import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.records.SignedRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

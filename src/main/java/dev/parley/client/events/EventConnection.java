@@ -1,0 +1,92 @@
+package dev.parley.client.events;
+
+import dev.parley.base.netty.NettyContext;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
+import dev.parley.client.http.SignedRequests;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** An open stream of events from one node. It reads one chunk at a time, on demand. */
+final class EventConnection {
+
+  /** A node sends at least a comment every 30 seconds. */
+  private static final long MAX_SILENCE_SECONDS = 40;
+
+  private final NettyContext context = NettyContext.of(Vertx.currentContext());
+  private final HttpClientResponse response;
+  private final SignedRequests requests;
+  private final boolean isResumed;
+  private final LiveEventReader reader;
+  private final SseParser parser = new SseParser();
+  private Promise<Buffer> chunk = context.promise();
+  private Throwable lost;
+  private volatile String cursor;
+
+  private EventConnection(HttpClientResponse response, SignedRequests requests, boolean isResumed) {
+    this.response = response;
+    this.requests = requests;
+    this.isResumed = isResumed;
+    this.reader = new LiveEventReader(requests.address());
+    response.exceptionHandler(this::end);
+    response.endHandler(end -> end(new IOException("the node has ended the stream")));
+    response.handler(bytes -> chunk.tryComplete(bytes));
+  }
+
+  /**
+   * Opens a stream at one of the nodes.
+   *
+   * @param after the cursor to resume from, null to start now
+   */
+  static Future<EventConnection> open(SignedRequests requests, URI node, String after) {
+    return requests
+        .open(node, after == null ? "/events" : "/events?after=" + after)
+        .map(response -> new EventConnection(response, requests, after != null));
+  }
+
+  /** Returns the events that the next chunk completes, perhaps none. Fails at the end. */
+  Future<List<LiveEvent>> read() {
+    if (lost != null) {
+      return Future.failedFuture(lost);
+    }
+    chunk = context.promise();
+    response.fetch(1);
+    return chunk
+        .future()
+        .timeout(MAX_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .compose(bytes -> requests.compute(() -> parse(bytes)));
+  }
+
+  /** The node's latest cursor, which can advance without an event; null until it has sent one. */
+  String cursor() {
+    return cursor;
+  }
+
+  private List<LiveEvent> parse(Buffer bytes) {
+    List<LiveEvent> events = reader.read(parser.parse(bytes.getBytes()));
+    for (LiveEvent event : events) {
+      if (event instanceof GroupChangeImpl change) {
+        requests.saw(change.op().key());
+      }
+    }
+    requests.nodes().saw(events, isResumed);
+    cursor = LiveEventReader.isCursor(parser.lastId()) ? parser.lastId() : null;
+    return events;
+  }
+
+  private void end(Throwable reason) {
+    lost = reason;
+    chunk.tryFail(reason);
+  }
+
+  Future<Void> close() {
+    return response.request().reset();
+  }
+}

@@ -1,0 +1,190 @@
+package dev.parley.client.events;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ClosedException;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.http.RetryDelay;
+import dev.parley.client.http.SignedRequests;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Reads the events of one user without duplicates, from any node that answers. When a connection is
+ * lost, it reconnects and resumes from its cursor. For use on one context.
+ */
+final class EventSource {
+
+  private final SignedRequests requests;
+  private final StreamCursors progress;
+  private final EventFilter filter;
+  private final Function<Throwable, Future<Boolean>> mayPass;
+  private final StandbyCursorRefresher others;
+  private final RetryDelay backoff = new RetryDelay();
+
+  /** The cursor that the program passed in, until a node accepts it; then null. */
+  private String given;
+
+  /** The number of nodes that did not know that cursor. */
+  private int asked;
+
+  private URI node;
+  private EventConnection connection;
+
+  /** Whether this connection has delivered a cursor. */
+  private boolean useful;
+
+  private boolean closed;
+
+  /**
+   * @param after the cursor of the last event that the program has handled, null to begin now
+   * @param mayPass see {@link EventMapper#mayPass}
+   */
+  EventSource(SignedRequests requests, String after, Function<Throwable, Future<Boolean>> mayPass) {
+    this.mayPass = mayPass;
+    this.requests = requests;
+    this.progress = new StreamCursors();
+    this.filter = new EventFilter(progress, after);
+    this.others = new StandbyCursorRefresher(requests, progress);
+    this.given = after;
+    this.node = requests.nodes().current();
+  }
+
+  /**
+   * Returns the next events, possibly none. Fails if the nodes refuse the user permanently, or if
+   * the client is closed.
+   */
+  Future<List<LiveEvent>> next() {
+    closed = false;
+    if (connection == null) {
+      return requests
+          .pause(backoff.delayMs())
+          .compose(rested -> requests.nodes().loaded())
+          .compose(loaded -> connect(requests.nodes().all().size()))
+          .recover(this::notConnected);
+    }
+    EventConnection from = connection;
+    return from.read()
+        .map(events -> accept(events, from.cursor()))
+        .recover(reason -> Future.succeededFuture(lost(reason)));
+  }
+
+  /** Connects to the node that was used last or, if it does not answer, to the next. */
+  private Future<List<LiveEvent>> connect(int untried) {
+    if (closed) {
+      return Future.succeededFuture(List.of());
+    }
+    String after = given == null ? progress.cursor(node) : given;
+    return EventConnection.open(requests, node, after)
+        .map(opened -> connected(opened, after))
+        .recover(
+            failure -> {
+              node = nextNode();
+              return untried == 1
+                  ? Future.failedFuture(failure)
+                  : connect(untried - 1)
+                      .recover(next -> Future.failedFuture(isFinal(next) ? failure : next));
+            });
+  }
+
+  private List<LiveEvent> connected(EventConnection opened, String after) {
+    connection = opened;
+    useful = false;
+    backoff.connected();
+    if (after == null) {
+      filter.startedWithoutCursor();
+    }
+    if (closed) {
+      disconnect();
+    }
+    return List.of();
+  }
+
+  private Future<List<LiveEvent>> notConnected(Throwable failure) {
+    Future<Boolean> goesOn =
+        isFinal(failure) ? mayPass.apply(failure) : Future.succeededFuture(true);
+    return goesOn.compose(
+        yes -> yes ? Future.succeededFuture(waitAfter(failure)) : Future.failedFuture(failure));
+  }
+
+  private List<LiveEvent> waitAfter(Throwable failure) {
+    backoff.failed();
+    return filter.interrupted(failure);
+  }
+
+  private static boolean isFinal(Throwable failure) {
+    return failure instanceof ClosedException
+        || failure instanceof ApiException refusal && refusal.isFinal();
+  }
+
+  private List<LiveEvent> lost(Throwable reason) {
+    disconnect();
+    backoff.lost();
+    boolean isSilent =
+        reason instanceof TimeoutException || reason.getCause() instanceof TimeoutException;
+    if (isSilent && requests.nodes().hasSeveral()) {
+      // Otherwise the next request would wait for the same node again.
+      if (node.equals(requests.nodes().current())) {
+        requests.nodes().leave(node);
+      }
+    } else if (useful && !(reason instanceof UntrustedAnswerException)) {
+      return List.of();
+    }
+    node = nextNode();
+    return filter.interrupted(reason);
+  }
+
+  private URI nextNode() {
+    return requests.nodes().after(node);
+  }
+
+  private List<LiveEvent> accept(List<LiveEvent> events, String reached) {
+    if (!events.isEmpty() && given != null) {
+      if (isUnknown(events.get(0)) && ++asked < requests.nodes().all().size()) {
+        disconnect();
+        node = nextNode();
+        return List.of();
+      }
+      given = null;
+    }
+    if (reached != null) {
+      useful = true;
+      progress.advance(node, reached);
+    }
+    List<LiveEvent> news = filter.pass(events, reached, requests.nowMs());
+    if (filter.isReady()) {
+      others.renew(node);
+    }
+    return news;
+  }
+
+  private static boolean isUnknown(LiveEvent event) {
+    return event instanceof Resync resync && resync.reason().equals("unknown_cursor");
+  }
+
+  /**
+   * Disconnects, since the program was told of an outage. The next connection brings a {@link
+   * LiveEvent.Ready}.
+   */
+  void interrupt(Throwable reason) {
+    disconnect();
+    filter.interrupted(reason);
+  }
+
+  /** Closes the connection; {@link #next} opens another. */
+  void close() {
+    closed = true;
+    disconnect();
+  }
+
+  private void disconnect() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+}

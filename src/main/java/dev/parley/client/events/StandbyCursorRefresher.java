@@ -1,0 +1,72 @@
+package dev.parley.client.events;
+
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.http.SignedRequests;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Periodically fetches a cursor from each standby node, so that the stream can fail over to any of
+ * them without a gap.
+ */
+final class StandbyCursorRefresher {
+
+  private static final long RENEWAL_MS = Duration.ofMinutes(10).toMillis();
+
+  /** The first cursor arrives within a few chunks. */
+  private static final int MAX_CHUNKS = 4;
+
+  private final SignedRequests requests;
+  private final StreamCursors progress;
+  private List<URI> asked = List.of();
+  private long renewedMs;
+  private long renewedTold;
+
+  StandbyCursorRefresher(SignedRequests requests, StreamCursors progress) {
+    this.requests = requests;
+    this.progress = progress;
+  }
+
+  /** Asks the other nodes, unless it is too early. */
+  void renew(URI current) {
+    long now = requests.nowMs();
+    List<URI> nodes = requests.nodes().all();
+    boolean isDue =
+        !nodes.equals(asked)
+            || Math.abs(now - renewedMs) > RENEWAL_MS
+            || progress.delivered() - renewedTold > StreamCursors.REFRESH_INTERVAL;
+    if (!isDue) {
+      return;
+    }
+    renewedMs = now;
+    renewedTold = progress.delivered();
+    asked = nodes;
+    progress.retain(nodes);
+    nodes.stream().filter(node -> !node.equals(current)).forEach(this::ask);
+  }
+
+  private void ask(URI node) {
+    EventConnection.open(requests, node, null)
+        .onSuccess(
+            stream ->
+                firstCursor(stream, MAX_CHUNKS)
+                    .onSuccess(cursor -> progress.recordStandby(node, cursor))
+                    .onComplete(done -> stream.close()));
+  }
+
+  private static Future<String> firstCursor(EventConnection stream, int chunks) {
+    return stream
+        .read()
+        .compose(
+            events -> {
+              if (stream.cursor() != null) {
+                return Future.succeededFuture(stream.cursor());
+              }
+              return chunks > 1
+                  ? firstCursor(stream, chunks - 1)
+                  : Future.failedFuture(new UntrustedAnswerException("it has no cursor"));
+            });
+  }
+}

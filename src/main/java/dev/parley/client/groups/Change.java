@@ -1,0 +1,80 @@
+package dev.parley.client.groups;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What an op does, before it has a place among the ops of its group.
+ *
+ * @param target null for the op's author
+ */
+public record Change(OpType type, Address target, Role role, String title, Terms terms) {
+
+  public static Change add(Address target, Role role) {
+    return new Change(OpType.ADD, target, role, "", Terms.NONE);
+  }
+
+  /** {@link Role#MEMBER} removes an admin too. */
+  public static Change remove(Address target, Role role) {
+    return new Change(OpType.REMOVE, target, role, "", Terms.NONE);
+  }
+
+  public static Change title(String title) {
+    return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE);
+  }
+
+  /**
+   * A set_title that changes nothing: it repeats the title and the terms of the op that gives the
+   * title now. The timer and the history are left out. They stay in effect anyway, and repeating
+   * one could undo the change that another admin makes at the same time.
+   */
+  static Change sameTitle(MemberOp titled) {
+    return title(titled.title())
+        .withTerms(
+            Stream.of(Term.TIMER, Term.HISTORY, Term.RESPONSES, Term.LISTED, Term.INVITER)
+                .reduce(titled.terms(), Terms::without, (one, other) -> other));
+  }
+
+  public Change withTitle(String newTitle) {
+    return new Change(type, target, role, newTitle, terms);
+  }
+
+  public Change withTerms(Terms newTerms) {
+    return new Change(type, target, role, title, newTerms);
+  }
+
+  public static Change invite(Address link, Terms terms) {
+    return new Change(OpType.ADD, link, Role.INVITATION, "", terms);
+  }
+
+  public static Change configure(Terms terms) {
+    return new Change(OpType.CONFIGURE, null, Role.MEMBER, "", terms);
+  }
+
+  public static Change purge(Terms terms) {
+    return new Change(OpType.PURGE, null, Role.MEMBER, "", terms);
+  }
+
+  /** Whether the user leaves by it, or stops being an admin. */
+  boolean lowers(Address user) {
+    return user.equals(target) && role == Role.MEMBER;
+  }
+
+  public MemberOp toOp(Hash chat, ChatKind kind, Collection<Hash> prev, Signed signed) {
+    Address whom = target == null ? signed.author() : target;
+    List<Hash> ascending = List.copyOf(new TreeSet<>(prev));
+    return MemberOp.of(chat, whom, type, role, kind, Bytes.EMPTY, title, ascending, terms, signed);
+  }
+}

@@ -1,0 +1,449 @@
+package dev.parley.client.groups;
+
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.async.PagedStream;
+import dev.parley.client.GroupClient;
+import dev.parley.client.MemberPage;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.Receipt;
+import dev.parley.client.RefusedException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.content.Content;
+import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.NodeList;
+import dev.parley.client.http.SignedRequests;
+import dev.parley.client.media.ProfilePicture;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
+import io.vertx.core.Future;
+import io.vertx.core.streams.ReadStream;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link GroupClient}, and adds the methods that only Parley itself uses. */
+@NullMarked
+public final class GroupClientImpl implements GroupClient {
+
+  private static final int CACHED = 4_096;
+  private static final int PAGE = 500;
+
+  /** Behind a load balancer, each of up to so many nodes lists all ops of a group once. */
+  private static final int MAX_LISTING_NODES = 15;
+
+  /** More ops than an honest group has; a hostile node could send pages forever. */
+  static final int MAX_OPS = 500_000;
+
+  private final SignedRequests requests;
+  private final OpSender sender;
+
+  /** Null if the device keeps no ops. */
+  private final @Nullable OpStore store;
+
+  /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
+  private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
+
+  /**
+   * A signed but unsent op that removes an admin and reverts the admin's changes.
+   *
+   * @param before the current state of the group
+   * @param after the state after the removal
+   */
+  public record Undo(MemberOp removal, GroupState before, GroupState after) {}
+
+  /**
+   * The ops of a group.
+   *
+   * @param heads the heads that the node reports
+   * @param cursor where the node's list ended; empty if nothing was read
+   */
+  public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
+
+    public static final History NONE = new History(List.of(), List.of(), "");
+
+    /**
+     * Whether the ops include the heads and all their ancestors. If not, the node withholds some.
+     */
+    public boolean isComplete() {
+      Map<Hash, List<Hash>> prev = new HashMap<>();
+      ops.forEach(op -> prev.put(op.key(), op.prev()));
+      for (Deque<Hash> needed = new ArrayDeque<>(heads); !needed.isEmpty(); ) {
+        // Each op is followed once.
+        List<Hash> more = prev.replace(needed.pop(), List.of());
+        if (more == null) {
+          return false;
+        }
+        needed.addAll(more);
+      }
+      return true;
+    }
+
+    /** A copy with more ops. They replace those with the same id. */
+    public History with(List<MemberOp> more) {
+      Map<Hash, MemberOp> all = new LinkedHashMap<>();
+      ops.forEach(op -> all.put(op.key(), op));
+      more.forEach(op -> all.put(op.key(), op));
+      return new History(List.copyOf(all.values()), heads, cursor);
+    }
+
+    /** Throws unless it is complete: a missing op may be a removal. */
+    public History requireComplete() {
+      if (!isComplete()) {
+        throw new UntrustedAnswerException(
+            "it withholds changes to the group, so the members are not known; try again later, or at another node");
+      }
+      return this;
+    }
+  }
+
+  /** The ops that a device keeps, so that no node can take back a removal or lose a change. */
+  public interface OpStore {
+
+    /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
+    Future<History> read(Hash chat);
+
+    /** The kept ops of a group. It asks no node. */
+    Future<List<MemberOp>> known(Hash chat);
+
+    /** Keeps verified ops of one group, unless the device lacks the op that created it. */
+    Future<Void> keep(List<MemberOp> ops);
+
+    /** Is told that the user has added somebody, or has joined. It never fails. */
+    Future<Void> added(Hash chat, Address user);
+  }
+
+  public GroupClientImpl(
+      SignedRequests requests, @Nullable OpStore store, @Nullable JoinBudget budget) {
+    this.requests = requests;
+    this.store = store;
+    this.sender = new OpSender(requests, chat -> members(chat, 1, null), store, budget);
+  }
+
+  /** Only a client that encrypts keeps ops. */
+  private boolean encrypts() {
+    return store != null;
+  }
+
+  /** Sends the ops that this class has no method for. */
+  public OpSender sender() {
+    return sender;
+  }
+
+  @Override
+  public Future<Receipt> create(ChatKind kind, String title) {
+    return create(kind, title, Map.of());
+  }
+
+  @Override
+  public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
+    return create(kind, title, members, Terms.NONE, "");
+  }
+
+  @Override
+  public Future<Receipt> create(
+      ChatKind kind, String title, Map<Address, Role> members, boolean history) {
+    return create(
+        kind, title, members, history ? Terms.NONE.with(Term.HISTORY, 1) : Terms.NONE, "");
+  }
+
+  /** The readers of an encrypted channel must be able to ask for keys, so it takes responses. */
+  private Future<Receipt> create(
+      ChatKind kind, String title, Map<Address, Role> members, Terms given, String description) {
+    if (encrypts() && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
+      return Future.failedFuture(full());
+    }
+    Terms terms = encrypts() && kind == ChatKind.CHANNEL ? given.with(Term.RESPONSES) : given;
+    byte[] random = new byte[Limits.NONCE_BYTES];
+    SharedRandom.INSTANCE.nextBytes(random);
+    Bytes nonce = Bytes.of(random);
+    Hash chat = Ids.groupChat(requests.address(), kind, nonce);
+    kinds.put(chat, kind);
+    List<Change> changes = new ArrayList<>();
+    members.forEach((user, role) -> changes.add(Change.add(user, role)));
+    if (!description.isEmpty()) {
+      changes.add(Change.configure(GroupInfo.termsOf(description)));
+    }
+    return sender.create(
+        signed ->
+            MemberOp.of(
+                chat,
+                signed.author(),
+                OpType.CREATE,
+                Role.ADMIN,
+                kind,
+                nonce,
+                title,
+                List.of(),
+                terms,
+                signed),
+        changes);
+  }
+
+  @Override
+  public Future<Receipt> add(Hash chat, Address target, Role role) {
+    Future<?> checked =
+        encrypts()
+            ? ops(chat)
+                .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)))
+            : Future.succeededFuture();
+    return checked
+        .compose(room -> sender.send(chat, Change.add(target, role)))
+        .compose(receipt -> added(chat, target).map(receipt));
+  }
+
+  private static Void requireRoom(GroupState state, Address newcomer) {
+    if (isFull(state) && !state.membership(newcomer).isMember()) {
+      throw full();
+    }
+    return null;
+  }
+
+  /** Whether a group or channel has no room for another member. */
+  public static boolean isFull(GroupState state) {
+    return state.group().kind() != ChatKind.NETWORK
+        && state.withoutNode().users().values().stream().filter(Membership::isMember).count()
+            >= MAX_MEMBERS;
+  }
+
+  private static RefusedException full() {
+    return new RefusedException(GROUP_FULL, "a group can have at most " + MAX_MEMBERS + " members");
+  }
+
+  /** See {@link OpStore#added}. */
+  public Future<Void> added(Hash chat, Address user) {
+    return store == null ? Future.succeededFuture() : store.added(chat, user);
+  }
+
+  /**
+   * Fails unless the ops that the device keeps make the user a member. A node that lacks the user's
+   * leave reports a successful join without storing one.
+   */
+  public Future<Void> verifyJoin(Hash chat) {
+    return encrypts()
+        ? ops(chat).compose(ops -> requests.compute(() -> requireJoined(GroupState.of(ops))))
+        : Future.succeededFuture();
+  }
+
+  private Void requireJoined(GroupState state) {
+    if (!state.membership(requests.address()).isMember()) {
+      throw new RefusedException(
+          CONFLICT,
+          "the node accepted the join, but the group's signed changes do not make you a member: try again later");
+    }
+    return null;
+  }
+
+  @Override
+  public Future<Receipt> remove(Hash chat, Address target) {
+    return sender.send(chat, Change.remove(target, Role.MEMBER));
+  }
+
+  @Override
+  public Future<Receipt> setTitle(Hash chat, String title) {
+    return retitle(chat, same -> same.withTitle(title));
+  }
+
+  @Override
+  public Future<Receipt> setDescription(Hash chat, String description) {
+    return Future.succeededFuture(description)
+        .compose(text -> sender.send(chat, Change.configure(GroupInfo.termsOf(text))));
+  }
+
+  @Override
+  public Future<Receipt> setTimer(Hash chat, Duration timer) {
+    return retitle(
+        chat,
+        same ->
+            same.withTerms(
+                same.terms().with(Term.TIMER, new Content.Timer(timer).duration().toSeconds())));
+  }
+
+  @Override
+  public Future<Receipt> setHistory(Hash chat, boolean isOn) {
+    return retitle(chat, same -> same.withTerms(same.terms().with(Term.HISTORY, isOn ? 1 : 0)));
+  }
+
+  @Override
+  public Future<Receipt> setPicture(Hash chat, byte[] file) {
+    return retitle(
+        chat,
+        same ->
+            same.withTerms(
+                file.length == 0
+                    ? same.terms().without(Term.PICTURE)
+                    : same.terms().with(Term.PICTURE, ProfilePicture.prepare(file))));
+  }
+
+  @Override
+  public Future<Optional<byte[]>> picture(Hash chat) {
+    return ops(chat).map(ops -> pictureOf(ops, GroupState.of(ops)));
+  }
+
+  private static Optional<byte[]> pictureOf(List<MemberOp> ops, GroupState state) {
+    return state.titleOp(ops).flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE)));
+  }
+
+  /**
+   * Sends a set_title, which also carries the picture and the timer.
+   *
+   * @param edit gets one that changes nothing
+   */
+  public Future<Receipt> retitle(Hash chat, UnaryOperator<Change> edit) {
+    return ops(chat)
+        .map(
+            ops ->
+                GroupState.of(ops)
+                    .titleOp(ops)
+                    .orElseThrow(() -> new UntrustedAnswerException("it withholds the group")))
+        .compose(titled -> sender.send(chat, edit.apply(Change.sameTitle(titled))));
+  }
+
+  @Override
+  public Future<Receipt> leave(Hash chat) {
+    return remove(chat, requests.address());
+  }
+
+  @Override
+  public Future<MemberPage> members(Hash chat, int limit, @Nullable String after) {
+    return requests
+        .get(
+            "/groups/" + chat + "/members" + SignedRequests.page(limit, after),
+            json -> AnswerReader.members(json, chat))
+        .onSuccess(page -> learn(chat, page.kind()));
+  }
+
+  @Override
+  public ReadStream<Member> allMembers(Hash chat, int pageSize) {
+    return new PagedStream<>(
+        null, after -> members(chat, pageSize, after), MemberPage::next, MemberPage::members);
+  }
+
+  /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
+  public Future<List<MemberOp>> ops(Hash chat) {
+    return store == null
+        ? history(chat, History.NONE).map(history -> history.requireComplete().ops())
+        : store.read(chat).map(History::ops);
+  }
+
+  /**
+   * All verified ops of a group, and the heads that the node reports.
+   *
+   * @param known an earlier result, so that only newer ops are downloaded. Its ops stay, even if
+   *     the node no longer lists them: no node can take back a removal.
+   */
+  public Future<History> history(Hash chat, History known) {
+    Map<Hash, MemberOp> read = new LinkedHashMap<>();
+    known.ops().forEach(op -> read.put(op.key(), op));
+    return history(chat, read, known.cursor(), 0)
+        .onSuccess(
+            history ->
+                history.ops().stream()
+                    .filter(op -> op.type() == OpType.CREATE)
+                    .findFirst()
+                    .ifPresent(create -> kinds.put(chat, create.kind())));
+  }
+
+  private Future<History> history(Hash chat, Map<Hash, MemberOp> read, String after, int pages) {
+    return requests
+        .get(
+            "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after.isEmpty() ? null : after),
+            json -> AnswerReader.ops(json, chat))
+        .compose(
+            page -> {
+              page.ops().forEach(op -> read.put(op.key(), op));
+              NodeList nodes = requests.nodes();
+              int lists = nodes.mayHaveSiblings(nodes.current()) ? MAX_LISTING_NODES : 1;
+              if (read.size() > MAX_OPS || pages > lists * MAX_OPS / PAGE) {
+                throw new UntrustedAnswerException("it has too many ops");
+              }
+              return page.hasMore()
+                  ? history(chat, read, page.cursor(), pages + 1)
+                  : Future.succeededFuture(
+                      new History(List.copyOf(read.values()), page.heads(), page.cursor()));
+            });
+  }
+
+  /**
+   * Prepares to remove an admin and revert all of the admin's changes: removed members are
+   * restored, and added members are removed. Changes by others stay.
+   */
+  public Future<Undo> prepareUndo(Hash chat, Address admin) {
+    return ops(chat).compose(ops -> new UndoPlan(requests, admin, ops).sign());
+  }
+
+  /** Sends a prepared undo. */
+  public Future<Receipt> send(Undo undo) {
+    return sender.post(undo.removal(), true);
+  }
+
+  @Override
+  public Future<Receipt> renew(Hash chat, Set<Address> without) {
+    return ops(chat)
+        .compose(
+            ops -> {
+              GroupState state = GroupState.of(ops);
+              Map<Address, Role> members =
+                  state.withoutNode().users().entrySet().stream()
+                      .filter(user -> user.getValue().isMember())
+                      .filter(user -> !user.getKey().equals(requests.address()))
+                      .filter(user -> !without.contains(user.getKey()))
+                      .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
+              return create(
+                  state.group().kind(),
+                  state.forClients(ops).group().title(),
+                  members,
+                  settings(ops, state),
+                  GroupInfo.of(state, ops).description());
+            });
+  }
+
+  private static Terms settings(List<MemberOp> ops, GroupState state) {
+    Terms terms =
+        pictureOf(ops, state)
+            .map(picture -> Terms.NONE.with(Term.PICTURE, Bytes.of(picture)))
+            .orElse(Terms.NONE);
+    terms = state.hasHistory(ops) ? terms.with(Term.HISTORY, 1) : terms;
+    Duration timer = state.timer(ops);
+    return timer.isZero() ? terms : terms.with(Term.TIMER, timer.toSeconds());
+  }
+
+  /** Whether a chat is a group or a channel. */
+  public Future<ChatKind> kindOf(Hash chat) {
+    ChatKind kind = kinds.get(chat);
+    return kind != null
+        ? Future.succeededFuture(kind)
+        : members(chat, 1, null).map(MemberPage::kind);
+  }
+
+  /** Caches the kind that the node reports. It never replaces a kind that the ops have proven. */
+  public void learn(Hash chat, ChatKind kind) {
+    kinds.putIfAbsent(chat, kind);
+  }
+}

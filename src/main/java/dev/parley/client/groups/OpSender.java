@@ -1,0 +1,302 @@
+package dev.parley.client.groups;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
+import dev.parley.base.async.AsyncLoop;
+import dev.parley.client.ApiException;
+import dev.parley.client.ManyJoinsException;
+import dev.parley.client.MemberPage;
+import dev.parley.client.Receipt;
+import dev.parley.client.groups.GroupClientImpl.History;
+import dev.parley.client.groups.GroupClientImpl.OpStore;
+import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.Author;
+import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.SignedRequests;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Signed;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Signs and sends the ops of one user, in groups and in the roster. An op names the heads that the
+ * node knows, once they are verified; {@link OpAttempts} signs it again if the node refuses it as
+ * stale.
+ */
+public final class OpSender {
+
+  private static final int CACHED = 4_096;
+  private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
+  private static final int OPS_A_REQUEST = 100;
+
+  /** Fewer of the ops that have terms or many ids, so that a request stays small. */
+  private static final int LARGE_OPS_A_REQUEST = 25;
+
+  private final SignedRequests requests;
+  private final OpVerifier verifier;
+  private final Function<Hash, Future<MemberPage>> heads;
+
+  /** Null if the device keeps no ops. */
+  private final OpStore store;
+
+  /** Null if the user has agreed to any number of joins. */
+  private final JoinBudget budget;
+
+  /** The user's newest op in each group. The next op references it, so no node can roll it back. */
+  private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
+
+  OpSender(
+      SignedRequests requests,
+      Function<Hash, Future<MemberPage>> heads,
+      OpStore store,
+      JoinBudget budget) {
+    this.requests = requests;
+    this.verifier = new OpVerifier(requests, store);
+    this.heads = heads;
+    this.store = store;
+    this.budget = budget;
+  }
+
+  /** Makes a change that voids nothing. It may fail with {@link ManyJoinsException}. */
+  public Future<Receipt> send(Hash chat, Change change) {
+    return ownAdds(chat, change)
+        .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend));
+  }
+
+  /** Makes a change that also names some verified ops, which count against the budget of joins. */
+  public Future<Receipt> send(Hash chat, Change change, List<Hash> alsoAfter) {
+    spend(alsoAfter.size());
+    return OpAttempts.run(new OverHttp(chat, List.of()), change, this::spend, alsoAfter);
+  }
+
+  private void spend(int joins) {
+    if (budget != null) {
+      budget.spend(joins, requests.nowMs());
+    }
+  }
+
+  /** Makes changes that take nothing back, in order. The receipt is that of the first. */
+  public Future<Receipt> sendAll(Hash chat, List<Change> changes) {
+    return verifiedHeads(chat, List.of())
+        .compose(group -> chain(chat, group.kind(), group.ids(), changes))
+        .compose(ops -> postAll(ops, LARGE_OPS_A_REQUEST));
+  }
+
+  /** Makes a change after the heads alone. It voids the joins that no admin's op has named. */
+  public Future<Receipt> sendVoiding(Hash chat, Change change) {
+    return verifiedHeads(chat, List.of())
+        .compose(group -> sign(chat, group.kind(), group.ids(), change))
+        .compose(op -> post(op, true));
+  }
+
+  /**
+   * Makes a change after exactly these ops.
+   *
+   * @param undo whether it is meant to void ops that it is not after
+   */
+  public Future<Receipt> sendAfter(
+      Hash chat, ChatKind kind, List<Hash> prev, Change change, boolean undo) {
+    return verifier
+        .verify(chat, prev)
+        .compose(ids -> sign(chat, kind, ids, change))
+        .compose(op -> post(op, undo));
+  }
+
+  /** Sends a create, and then changes. The receipt is that of the create. */
+  Future<Receipt> create(Function<Signed, MemberOp> create, List<Change> changes) {
+    return create(create, changes, OpAttempts.ATTEMPTS);
+  }
+
+  private Future<Receipt> create(
+      Function<Signed, MemberOp> create, List<Change> changes, int attempts) {
+    return requests
+        .sign(create)
+        .compose(
+            first ->
+                chain(first.chat(), first.kind(), List.of(first.key()), changes)
+                    .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()))
+        .compose(ops -> postAll(ops, OPS_A_REQUEST))
+        .recover(
+            failure ->
+                isStale(failure) && attempts > 1
+                    ? create(create, changes, attempts - 1)
+                    : Future.failedFuture(failure));
+  }
+
+  /** Whether an op was not stored because the group had changed, or its time was wrong. */
+  private static boolean isStale(Throwable failure) {
+    return failure instanceof ApiException refusal && STALE.contains(refusal.code());
+  }
+
+  /**
+   * The adds that a leave takes back. It names them itself, since it stays valid through them even
+   * if the heads turn void. A node that can't list them must not keep the user from leaving.
+   */
+  private Future<List<Hash>> ownAdds(Hash chat, Change change) {
+    if (!change.lowers(requests.address())) {
+      return Future.succeededFuture(List.of());
+    }
+    return requests
+        .get(
+            "/groups/" + chat + "/invitations?limit=1", json -> RecordJson.hashes(json, "own_adds"))
+        .recover(
+            failure ->
+                failure instanceof ApiException
+                    ? Future.succeededFuture(List.of())
+                    : Future.failedFuture(failure));
+  }
+
+  private Future<OpAttempts.Heads> verifiedHeads(Hash chat, List<Hash> ownAdds) {
+    return heads
+        .apply(chat)
+        .compose(
+            page ->
+                verifier
+                    .verify(chat, named(page, ownAdds))
+                    .map(ids -> new OpAttempts.Heads(page.kind(), ids)));
+  }
+
+  /** The heads, the user's adds and the user's newest op, as far as one op can name them. */
+  private List<Hash> named(MemberPage group, List<Hash> ownAdds) {
+    return Stream.of(
+            group.heads().stream(), ownAdds.stream(), Stream.ofNullable(newest.get(group.chat())))
+        .flatMap(ids -> ids)
+        .distinct()
+        .limit(Limits.PREV_OPS)
+        .toList();
+  }
+
+  private final class OverHttp implements OpAttempts.Target<Receipt> {
+
+    private final Hash chat;
+    private final List<Hash> ownAdds;
+
+    OverHttp(Hash chat, List<Hash> ownAdds) {
+      this.chat = chat;
+      this.ownAdds = ownAdds;
+    }
+
+    @Override
+    public Future<OpAttempts.Heads> heads() {
+      return verifiedHeads(chat, ownAdds);
+    }
+
+    @Override
+    public Future<?> verify(List<Hash> ids) {
+      return verifier.verify(chat, ids);
+    }
+
+    @Override
+    public Future<MemberOp> sign(ChatKind kind, Collection<Hash> prev, Change change) {
+      return OpSender.this.sign(chat, kind, prev, change);
+    }
+
+    @Override
+    public Future<Receipt> store(MemberOp op) {
+      return post(op, false);
+    }
+
+    @Override
+    public Future<?> storeAll(List<MemberOp> chain) {
+      return postAll(chain, LARGE_OPS_A_REQUEST);
+    }
+
+    @Override
+    public Optional<List<Hash>> unseen(Throwable failure) {
+      return isStale(failure)
+          ? Optional.of(AnswerReader.read(((ApiException) failure).problem(), AnswerReader::unseen))
+          : Optional.empty();
+    }
+  }
+
+  private Future<MemberOp> sign(Hash chat, ChatKind kind, Collection<Hash> prev, Change change) {
+    return requests.sign(signed -> change.toOp(chat, kind, prev, signed));
+  }
+
+  /** Signs ops of which each names the one before it. */
+  private Future<List<MemberOp>> chain(
+      Hash chat, ChatKind kind, List<Hash> start, List<Change> changes) {
+    List<MemberOp> ops = new ArrayList<>();
+    Future<List<Hash>> last = Future.succeededFuture(start);
+    for (Change change : changes) {
+      last =
+          last.compose(prev -> sign(chat, kind, prev, change))
+              .map(
+                  op -> {
+                    ops.add(op);
+                    return List.of(op.key());
+                  });
+    }
+    return last.map(ops);
+  }
+
+  /** Sends a chain of ops in order; returns the receipt of the first op. */
+  private Future<Receipt> postAll(List<MemberOp> ops, int each) {
+    return AsyncLoop.map(Chunks.of(ops, each), some -> post(some, false))
+        .map(receipts -> receipts.get(0));
+  }
+
+  /**
+   * Sends one op. The removal of another user must take effect here: the node could hide it later.
+   */
+  Future<Receipt> post(MemberOp op, boolean undo) {
+    boolean isRemoval =
+        op.type() == OpType.REMOVE && !op.isLeave() && op.kind() != ChatKind.NETWORK;
+    // Revoking must work in a group whose ops can't be loaded.
+    if (store == null || !isRemoval || op.role() == Role.INVITATION) {
+      return post(List.of(op), undo);
+    }
+    return store
+        .read(op.chat())
+        // Without its ancestors, the kept op would have no effect.
+        .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
+        .compose(complete -> post(List.of(op), undo));
+  }
+
+  private record Posted(Receipt receipt, List<MemberOp> ops) {}
+
+  /** The device keeps the ops at once, so it can hand them back even if their events never come. */
+  private Future<Receipt> post(List<MemberOp> ops, boolean undo) {
+    MemberOp last = ops.get(ops.size() - 1);
+    return requests
+        .post(
+            "/groups/" + last.chat() + "/ops",
+            ops.get(0).key(),
+            author -> {
+              JsonArray signed = new JsonArray();
+              ops.forEach(op -> signed.add(RecordJson.op(signedBy(author, op))));
+              JsonObject body = new JsonObject().put("ops", signed);
+              return undo ? body.put("undo", true) : body;
+            },
+            json -> new Posted(AnswerReader.opReceipt(json, ops), AnswerReader.stamped(json, ops)))
+        .onSuccess(posted -> ops.forEach(verifier::trust))
+        .onSuccess(first -> newest.put(last.chat(), last.key()))
+        .compose(posted -> keep(posted.ops).map(posted.receipt));
+  }
+
+  private Future<Void> keep(List<MemberOp> ops) {
+    return store == null || ops.isEmpty() ? Future.succeededFuture() : store.keep(ops);
+  }
+
+  /** The same op with the same id, signed for the node that gets it. */
+  private static MemberOp signedBy(Author author, MemberOp op) {
+    return op.signed().origin().equals(author.node())
+        ? op
+        : author.record(op.signed().originTs(), op::signed);
+  }
+}

@@ -1,0 +1,147 @@
+package dev.parley.client.groups;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.groups.GroupClientImpl.OpStore;
+import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.SignedRequests;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.MemberOp;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies op ids from a node before the user signs them: an op with a missing ancestor never takes
+ * effect. Only unknown ancestors are downloaded, so a flood of joins adds no cost. Thread-safe.
+ */
+@NullMarked
+final class OpVerifier {
+
+  private static final int CACHED = 16_384;
+  private static final int PAGE = 500;
+
+  /** Keeps the request line short. */
+  private static final int IDS_A_REQUEST = 50;
+
+  /** Behind a load balancer, the node that answers may not have an op yet. */
+  private static final int ATTEMPTS = 3;
+
+  private record OpId(Hash chat, Hash id) {}
+
+  private final SignedRequests requests;
+  private final @Nullable OpStore store;
+
+  /** The ops that are verified together with all their ancestors. */
+  private final Set<OpId> complete =
+      Collections.synchronizedSet(Collections.newSetFromMap(new BoundedMap<>(CACHED)));
+
+  OpVerifier(SignedRequests requests, @Nullable OpStore store) {
+    this.requests = requests;
+    this.store = store;
+  }
+
+  /** Records a stored op of the user, whose ancestors were verified before it was signed. */
+  void trust(MemberOp op) {
+    complete.add(new OpId(op.chat(), op.key()));
+  }
+
+  /** Returns the ids. Fails unless they and all their ancestors are signed ops of the chat. */
+  Future<List<Hash>> verify(Hash chat, List<Hash> ids) {
+    if (ids.stream().allMatch(id -> complete.contains(new OpId(chat, id)))) {
+      return Future.succeededFuture(ids);
+    }
+    Future<List<MemberOp>> known =
+        store == null ? Future.succeededFuture(List.of()) : store.known(chat);
+    Walk walk = new Walk(chat, ids);
+    return known
+        .compose(ops -> requests.compute(() -> walk.visit(ops)))
+        .compose(visited -> walk.downloadMissing())
+        .map(ids);
+  }
+
+  private final class Walk {
+    private final Hash chat;
+    private final Map<Hash, MemberOp> available = new HashMap<>();
+    private final Set<Hash> visited = new LinkedHashSet<>();
+    private final Set<Hash> missing;
+    private final List<MemberOp> downloaded = new ArrayList<>();
+    private int limit = 1;
+    private int attempts = ATTEMPTS;
+
+    Walk(Hash chat, List<Hash> ids) {
+      this.chat = chat;
+      this.missing = new LinkedHashSet<>(ids);
+    }
+
+    /** Continues the walk with more verified ops, and returns whether it has advanced. */
+    boolean visit(List<MemberOp> ops) {
+      ops.forEach(op -> available.put(op.key(), op));
+      int before = visited.size();
+      Deque<Hash> queue = new ArrayDeque<>(missing);
+      missing.clear();
+      while (!queue.isEmpty()) {
+        Hash id = queue.remove();
+        MemberOp op = available.get(id);
+        if (complete.contains(new OpId(chat, id))) {
+          visited.add(id);
+        } else if (op == null) {
+          missing.add(id);
+        } else if (visited.add(id)) {
+          queue.addAll(op.prev());
+        }
+      }
+      return visited.size() > before;
+    }
+
+    Future<Void> downloadMissing() {
+      if (missing.isEmpty()) {
+        return finish();
+      }
+      if (attempts == 0 || downloaded.size() > GroupClientImpl.MAX_OPS) {
+        throw new UntrustedAnswerException(
+            "it names changes to the group that it withholds; try again later, or at another node");
+      }
+      List<String> ids = missing.stream().limit(IDS_A_REQUEST).map(Hash::toHex).toList();
+      // Pages grow along a chain of unknown ops. Many ids at once are joins, whose ancestors are
+      // few.
+      limit =
+          ids.size() == IDS_A_REQUEST
+              ? IDS_A_REQUEST
+              : Math.min(PAGE, Math.max(ids.size(), 4 * limit));
+      return requests
+          .get(
+              "/groups/" + chat + "/ops?limit=" + limit + "&ancestors_of=" + String.join(",", ids),
+              json -> AnswerReader.plainOps(json, chat))
+          .compose(
+              ops -> {
+                ops.stream()
+                    .filter(op -> !available.containsKey(op.key()))
+                    .forEach(downloaded::add);
+                attempts = visit(ops) ? ATTEMPTS : attempts - 1;
+                return downloadMissing();
+              });
+    }
+
+    /** The device keeps the ancestors, since the user's op has no effect there without them. */
+    private Future<Void> finish() {
+      Future<Void> kept =
+          store == null || downloaded.isEmpty() ? Future.succeededFuture() : store.keep(downloaded);
+      return kept.andThen(
+          result -> {
+            if (result.succeeded()) {
+              visited.stream().limit(CACHED).forEach(id -> complete.add(new OpId(chat, id)));
+            }
+          });
+    }
+  }
+}

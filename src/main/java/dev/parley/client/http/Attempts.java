@@ -1,0 +1,93 @@
+package dev.parley.client.http;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ClosedException;
+import dev.parley.client.UnconfirmedException;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Tracks the failed attempts of a request, to know whether a node may have stored its record. */
+final class Attempts {
+
+  /** Errors that leave open whether a record was stored. An error of a proxy has no code. */
+  private static final Set<String> INCONCLUSIVE = Set.of("", "store_timeout");
+
+  /** Errors of a node that is joining or leaving its network. */
+  private static final Set<String> OF_ONE_NODE =
+      Set.of("unavailable", "not_ready", "node_removed", "wrong_node");
+
+  /** The nodes that may have stored the record. */
+  private final Set<URI> unconfirmed = ConcurrentHashMap.newKeySet();
+
+  /** The node that has refused the time in the last attempt, otherwise null. */
+  private volatile URI stale;
+
+  /** Whether the failure is specific to this node, so that another node may succeed. */
+  static boolean isFaultOfNode(Throwable failure) {
+    return failure instanceof UnreachableException
+        || failure instanceof UntrustedAnswerException
+        || failure instanceof ApiException refusal
+            && (refusal.status() >= 500 || refusal.code().equals("wrong_node"));
+  }
+
+  /**
+   * Whether a load balancer may do better at once: its node has failed, is leaving, or has broken
+   * the connection. A timeout is left out, since it has used up the time.
+   */
+  static boolean maySucceedAtSibling(Throwable failure) {
+    if (failure instanceof ApiException refusal) {
+      return refusal.code().isEmpty()
+          ? refusal.status() >= 502 && refusal.status() <= 504
+          : OF_ONE_NODE.contains(refusal.code());
+    }
+    return failure instanceof UnreachableException absent && absent.isBrokenOff();
+  }
+
+  void failed(URI node, Throwable failure) {
+    if (failure instanceof ClosedException) {
+      return;
+    }
+    boolean answered =
+        failure instanceof ApiException refusal && !INCONCLUSIVE.contains(refusal.code());
+    boolean sent = !(failure instanceof UnreachableException absent) || absent.isConnected();
+    if (sent && !answered) {
+      unconfirmed.add(node);
+    }
+    boolean isStale =
+        failure instanceof ApiException refusal && refusal.code().equals("stale_timestamp");
+    stale = isStale ? node : null;
+  }
+
+  /**
+   * Whether to sign with a new time: the old one was refused, and no node can have stored it. A
+   * node does not refuse the time of a record that it has.
+   */
+  boolean mayRenew() {
+    return stale != null && unconfirmed.stream().allMatch(stale::equals);
+  }
+
+  /** If {@link #mayRenew}, forgets the attempts with the old time and returns true. */
+  boolean renew() {
+    if (!mayRenew()) {
+      return false;
+    }
+    unconfirmed.clear();
+    stale = null;
+    return true;
+  }
+
+  /** Fails with {@link UnconfirmedException} if the record may be stored. */
+  <T> Future<T> fail(Supplier<Hash> id, LongSupplier ts, Throwable failure) {
+    return Future.failedFuture(
+        unconfirmed.isEmpty()
+            ? failure
+            : new UnconfirmedException(id.get(), ts.getAsLong(), failure));
+  }
+}

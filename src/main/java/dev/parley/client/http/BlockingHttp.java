@@ -1,0 +1,164 @@
+package dev.parley.client.http;
+
+import dev.parley.base.BaseUrl;
+import dev.parley.base.HttpsProxy;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.http.HttpTransport.Answer;
+import dev.parley.protocol.records.Pieces;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** Sends requests with the JDK's HTTP client, one at a time, on the caller's thread. */
+public final class BlockingHttp implements HttpTransport.Http {
+
+  private final ClientOptions options;
+  private final NodeList nodes;
+
+  public BlockingHttp(ClientOptions options, NodeList nodes) {
+    this.nodes = nodes;
+    this.options = options;
+  }
+
+  @Override
+  public Future<Answer> send(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return compute(
+        () -> exchange(node, method, path, headers, body, HttpTransport.MAX_ANSWER_BYTES));
+  }
+
+  @Override
+  public Future<Answer> transfer(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return compute(() -> exchange(node, method, path, headers, body, Pieces.PIECE_BYTES));
+  }
+
+  @Override
+  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
+    return Future.failedFuture(new UnsupportedOperationException("events need an event loop"));
+  }
+
+  private Answer exchange(
+      URI node, String method, String path, Map<String, String> headers, byte[] body, int maxBytes)
+      throws IOException {
+    long deadline = System.nanoTime() + options.nodeTimeout().toNanos();
+    HttpURLConnection request = connection(BaseUrl.resolve(node, path));
+    request.setInstanceFollowRedirects(false);
+    request.setConnectTimeout((int) options.connectTimeout().toMillis());
+    request.setReadTimeout((int) readTimeoutMs(node, path));
+    request.setRequestMethod(method);
+    request.setRequestProperty("Accept", "application/json");
+    headers.forEach(request::setRequestProperty);
+    if (body != null) {
+      // Not in streaming mode, where the JDK drops the body of an answer with status 401.
+      request.setDoOutput(true);
+      try (OutputStream out = request.getOutputStream()) {
+        out.write(body);
+      }
+    }
+    int status = request.getResponseCode();
+    try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
+      byte[] answer = in == null ? new byte[0] : read(in, deadline, maxBytes);
+      return new Answer(
+          status,
+          request.getHeaderField("Date"),
+          request.getHeaderField(HttpTransport.WRITTEN),
+          answer);
+    }
+  }
+
+  /** A command begins with this cheap request, so it shows early that the first node hangs. */
+  private long readTimeoutMs(URI node, String path) {
+    boolean isProbe =
+        path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
+    long wholeMs = options.nodeTimeout().toMillis();
+    return isProbe ? Math.min(wholeMs, options.hangTimeout().toMillis()) : wholeMs;
+  }
+
+  private static HttpURLConnection connection(URI url) throws IOException {
+    HttpsProxy proxy = HttpsProxy.forUrl(url).orElse(null);
+    if (proxy == null) {
+      return (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+    }
+    Proxy tunnel =
+        new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()));
+    HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection(tunnel);
+    request.setAuthenticator(new ProxyLogin(proxy));
+    return request;
+  }
+
+  /** Gives the password to the proxy alone, and once: a wrong one would be sent twenty times. */
+  private static final class ProxyLogin extends Authenticator {
+
+    private final HttpsProxy proxy;
+    private boolean wasAsked;
+
+    private ProxyLogin(HttpsProxy proxy) {
+      this.proxy = proxy;
+    }
+
+    @Override
+    protected PasswordAuthentication getPasswordAuthentication() {
+      if (wasAsked || proxy.user() == null || getRequestorType() != RequestorType.PROXY) {
+        return null;
+      }
+      wasAsked = true;
+      return new PasswordAuthentication(proxy.user(), proxy.password().toCharArray());
+    }
+  }
+
+  /** Reads the body with an overall deadline, since the JDK's timeout applies to each read only. */
+  private byte[] read(InputStream in, long deadline, int maxBytes) throws IOException {
+    ByteArrayOutputStream answer = new ByteArrayOutputStream();
+    byte[] chunk = new byte[16 * 1024];
+    for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+      if (answer.size() + length > maxBytes) {
+        throw new UntrustedAnswerException("it is endless");
+      }
+      answer.write(chunk, 0, length);
+      if (System.nanoTime() - deadline > 0) {
+        throw new SocketTimeoutException("it did not answer in time");
+      }
+    }
+    return answer.toByteArray();
+  }
+
+  @Override
+  public <T> Future<T> compute(Callable<T> work) {
+    try {
+      return Future.succeededFuture(work.call());
+    } catch (Exception e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  @Override
+  public Future<Void> pause(long ms) {
+    try {
+      Thread.sleep(ms);
+      return Future.succeededFuture();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Future.failedFuture(e);
+    }
+  }
+
+  /** The JDK closes idle connections itself. */
+  @Override
+  public Future<Void> close() {
+    return Future.succeededFuture();
+  }
+}

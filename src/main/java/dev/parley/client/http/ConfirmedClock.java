@@ -1,0 +1,40 @@
+package dev.parley.client.http;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/** The time that the clocks of both the device and its node have reached. Thread-safe. */
+final class ConfirmedClock {
+
+  /** The Date header has a resolution of one second, and the response takes a moment to arrive. */
+  private static final long TOLERANCE_MS = 2_000;
+
+  private final InstantSource clock;
+  private final long maxLagMs;
+  private volatile Reading last = new Reading(0, 0);
+
+  private record Reading(long deviceMs, long nodeMs) {}
+
+  /**
+   * @param maxLag how far a dishonest or unreachable node can hold this clock back
+   */
+  ConfirmedClock(InstantSource clock, Duration maxLag) {
+    this.clock = clock;
+    this.maxLagMs = maxLag.toMillis();
+  }
+
+  void update(Instant nodeTime) {
+    last = new Reading(clock.millis(), nodeTime.toEpochMilli());
+  }
+
+  /** Whether a new response of the node could advance this clock. */
+  boolean isStale() {
+    return Math.abs(clock.millis() - last.deviceMs) > TOLERANCE_MS / 2;
+  }
+
+  long nowMs() {
+    long deviceMs = clock.millis();
+    return Math.max(deviceMs - maxLagMs, Math.min(deviceMs, last.nodeMs + TOLERANCE_MS));
+  }
+}

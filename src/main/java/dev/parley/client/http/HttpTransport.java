@@ -1,0 +1,344 @@
+package dev.parley.client.http;
+
+import dev.parley.base.RecentValues;
+import dev.parley.client.ApiException;
+import dev.parley.client.ApiException.FieldError;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ClosedException;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.http.Results.FieldErrorImpl;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Signed;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sends HTTP requests with signature headers, and returns the JSON of the responses. */
+public final class HttpTransport {
+
+  /** About 500 messages of the largest size. */
+  static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
+
+  static final String WRITTEN = "X-Written";
+
+  /** How many own writes a request names, and how many ops that were events. */
+  private static final int MAX_WRITES = 8;
+
+  private static final int MAX_SEEN_OPS = 4;
+
+  /** By then every node has a record, by sync if gossip has lost it. */
+  static final long WRITE_LIFETIME_MS = 30_000;
+
+  private static final Pattern TOKEN = Pattern.compile("[a-z0-9.]{1,128}");
+  private static final String OP_TOKEN = Domain.MEMBERS.kind() + ".";
+
+  private static final String BYTES = "application/octet-stream";
+  private static final String EVENTS = "text/event-stream";
+
+  /** Vert.x's default codec initializes all of Jackson, which no command needs. */
+  public static final JacksonCodec JSON = new JacksonCodec();
+
+  /** Sends requests, and runs work that would block an event loop. */
+  public interface Http {
+    Future<Answer> send(
+        URI node, String method, String path, Map<String, String> headers, byte[] body);
+
+    /** The same for the bytes of a file. The response may be as long as a piece. */
+    Future<Answer> transfer(
+        URI node, String method, String path, Map<String, String> headers, byte[] body);
+
+    /** Sends a GET for a streaming response, which is returned paused. */
+    Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers);
+
+    <T> Future<T> compute(Callable<T> work);
+
+    /** Completes after a delay. */
+    Future<Void> pause(long ms);
+
+    Future<Void> close();
+  }
+
+  /**
+   * A response of the node.
+   *
+   * @param date the header, null if there was none
+   * @param written the header {@code X-Written}, null if there was none
+   */
+  public record Answer(int status, String date, String written, byte[] body) {}
+
+  /** A token with which the node has named a write, and who has signed that request. */
+  private record Write(Address user, String token) {}
+
+  private final Http http;
+  private final ClientOptions options;
+  private final Set<Runnable> closeTasks = ConcurrentHashMap.newKeySet();
+  private final RecentValues<Write> writes;
+  private final RecentValues<String> seenOps;
+  private final ConfirmedClock confirmedClock;
+  private volatile boolean closed;
+
+  HttpTransport(Http http, ClientOptions options) {
+    this.http = http;
+    this.options = options;
+    this.confirmedClock = new ConfirmedClock(options.clock(), options.maxClockCorrection());
+    this.writes = new RecentValues<>(MAX_WRITES, WRITE_LIFETIME_MS, options.clock());
+    this.seenOps = new RecentValues<>(MAX_SEEN_OPS, WRITE_LIFETIME_MS, options.clock());
+  }
+
+  ConfirmedClock confirmedClock() {
+    return confirmedClock;
+  }
+
+  /** Keeps the tokens of a header, so that a sibling waits for these records. */
+  void wrote(Address user, String header) {
+    Stream.of(header.split(",", MAX_WRITES + MAX_SEEN_OPS + 1))
+        .filter(TOKEN.asMatchPredicate())
+        .forEach(token -> writes.add(new Write(user, token)));
+  }
+
+  /** The same for an op that one node has sent, since the next request may be about its group. */
+  void saw(Hash op) {
+    seenOps.add(OP_TOKEN + op.toHex());
+  }
+
+  /** The header for a request of a user; empty for none. An op may let another key in. */
+  String written(Address user) {
+    Stream<String> own =
+        writes.list().stream()
+            .filter(write -> write.user().equals(user) || write.token().startsWith(OP_TOKEN))
+            .map(Write::token);
+    return Stream.concat(seenOps.list().stream(), own).distinct().collect(Collectors.joining(","));
+  }
+
+  /**
+   * Sends a request to a node.
+   *
+   * @param signed the values of the signature headers, null for none
+   * @param body null for none
+   */
+  Future<JsonObject> send(
+      URI node, String method, String pathAndQuery, Signed signed, byte[] body) {
+    return ifOpen(
+        () ->
+            http.send(node, method, pathAndQuery, headers(signed, body), body)
+                .recover(failure -> unreachable(node, failure))
+                .map(
+                    answer -> {
+                      parseDate(answer.date()).ifPresent(confirmedClock::update);
+                      if (signed != null && answer.written() != null) {
+                        wrote(signed.author(), answer.written());
+                      }
+                      return interpret(node, answer);
+                    }));
+  }
+
+  /** Sends a request whose body, or whose response if it succeeds, is not JSON. */
+  Future<byte[]> transfer(URI node, String method, String path, Signed signed, byte[] body) {
+    Map<String, String> headers = headers(signed, null);
+    headers.put(body == null ? "Accept" : "Content-Type", BYTES);
+    return ifOpen(
+        () ->
+            http.transfer(node, method, path, headers, body)
+                .recover(failure -> unreachable(node, failure))
+                .map(answer -> answer.status() / 100 == 2 ? answer.body() : refuse(node, answer)));
+  }
+
+  private byte[] refuse(URI node, Answer answer) {
+    interpret(node, answer);
+    throw new UntrustedAnswerException("it is an error without a code");
+  }
+
+  /** Opens a stream of events; the response is paused. */
+  Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed) {
+    return ifOpen(() -> openStream(node, pathAndQuery, signed));
+  }
+
+  private Future<HttpClientResponse> openStream(URI node, String pathAndQuery, Signed signed) {
+    Map<String, String> headers = headers(signed, null);
+    headers.put("Accept", EVENTS);
+    return http.open(node, pathAndQuery, headers)
+        .compose(
+            response ->
+                isStream(response)
+                    ? Future.succeededFuture(response)
+                    : VertxHttp.collect(response, MAX_ANSWER_BYTES)
+                        .timeout(options.nodeTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                        .eventually(() -> response.request().reset())
+                        .map(answer -> notStream(node, answer)))
+        .recover(failure -> unreachable(node, failure));
+  }
+
+  private static boolean isStream(HttpClientResponse response) {
+    String type = response.getHeader("Content-Type");
+    return response.statusCode() == 200 && type != null && type.startsWith(EVENTS);
+  }
+
+  private HttpClientResponse notStream(URI node, Answer answer) {
+    interpret(node, answer);
+    throw new UntrustedAnswerException("it is not a stream of events");
+  }
+
+  private static <T> Future<T> unreachable(URI node, Throwable failure) {
+    boolean answered =
+        failure instanceof UntrustedAnswerException || failure instanceof ApiException;
+    return Future.failedFuture(answered ? failure : UnreachableException.ofRequest(node, failure));
+  }
+
+  <T> Future<T> compute(Callable<T> work) {
+    try {
+      return http.compute(work);
+    } catch (RejectedExecutionException e) {
+      return Future.failedFuture(new ClosedException(e));
+    }
+  }
+
+  /** Vert.x throws if it was closed; callers expect a failed future. */
+  private <T> Future<T> ifOpen(Supplier<Future<T>> request) {
+    try {
+      return closed ? Future.failedFuture(new ClosedException(null)) : request.get();
+    } catch (IllegalStateException | RejectedExecutionException e) {
+      return Future.failedFuture(new ClosedException(e));
+    }
+  }
+
+  /** Completes after a delay, or when the client is closed. */
+  Future<Void> pause(long ms) {
+    Promise<Void> paused = Promise.promise();
+    whenClosed(paused::tryComplete, paused.future());
+    ifOpen(() -> http.pause(ms)).onComplete(paused::tryComplete, paused::tryFail);
+    return paused.future();
+  }
+
+  /** Runs a task when the client is closed, in any thread, unless {@code until} completes first. */
+  void whenClosed(Runnable task, Future<?> until) {
+    closeTasks.add(task);
+    until.onComplete(done -> closeTasks.remove(task));
+    if (closed && closeTasks.remove(task)) {
+      task.run();
+    }
+  }
+
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
+  Future<Void> close() {
+    closed = true;
+    for (Runnable task : closeTasks) {
+      if (closeTasks.remove(task)) {
+        task.run();
+      }
+    }
+    return http.close();
+  }
+
+  private Map<String, String> headers(Signed signed, byte[] body) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    if (signed != null) {
+      headers.put("X-User", signed.author().toString());
+      headers.put("X-Ts", Long.toString(signed.originTs()));
+      headers.put("X-Node", signed.origin().toString());
+      headers.put("X-Sig", signed.signature().toHex());
+      headers.put("X-Sig-Version", Integer.toString(signed.version()));
+      String written = written(signed.author());
+      if (!written.isEmpty()) {
+        headers.put(WRITTEN, written);
+      }
+    }
+    if (body != null) {
+      headers.put("Content-Type", "application/json");
+    }
+    return headers;
+  }
+
+  private JsonObject interpret(URI node, Answer answer) {
+    boolean success = answer.status() / 100 == 2;
+    JsonObject json;
+    try {
+      json = (JsonObject) JSON.fromString(new String(answer.body(), StandardCharsets.UTF_8));
+    } catch (DecodeException | ClassCastException e) {
+      if (success) {
+        throw new UntrustedAnswerException("it is not JSON; " + notNode(node));
+      }
+      json = new JsonObject();
+    }
+    // A batch of refused ops has the status of an error, but also results.
+    if (success || json.containsKey("results")) {
+      return json;
+    }
+    throw error(node, answer, json);
+  }
+
+  private ApiException error(URI node, Answer answer, JsonObject problem) {
+    try {
+      List<FieldError> errors =
+          problem.containsKey("errors")
+              ? AnswerReader.objects(problem, "errors").stream()
+                  .<FieldError>map(
+                      e -> new FieldErrorImpl(e.getString("field", ""), e.getString("message", "")))
+                  .toList()
+              : List.of();
+      String code = problem.getString("code", "");
+      String detail = problem.getString("detail", problem.getString("title", ""));
+      if (code.isEmpty()) {
+        return foreignError(node, answer.status(), detail);
+      }
+      Duration skew = code.equals("stale_timestamp") ? skew(answer.date()) : null;
+      return new ApiException(answer.status(), code, detail, errors, skew, problem);
+    } catch (ClassCastException e) {
+      return foreignError(node, answer.status(), "");
+    }
+  }
+
+  /** An error without a code, which a node never sends. */
+  private static ApiException foreignError(URI node, int status, String detail) {
+    String hint =
+        status == 404 || status == 405
+            ? notNode(node)
+            : "this answer of " + node + " does not look like a node's; a proxy may have sent it";
+    return new ApiException(
+        status, "", detail.isEmpty() ? hint : detail + "; " + hint, List.of(), null);
+  }
+
+  private static String notNode(URI node) {
+    return node + " does not look like a Parley node; the URL may lack a prefix such as /chat";
+  }
+
+  private Duration skew(String date) {
+    return parseDate(date)
+        .map(nodeTime -> Duration.between(options.clock().instant(), nodeTime))
+        .orElse(null);
+  }
+
+  private static Optional<Instant> parseDate(String header) {
+    try {
+      return Optional.ofNullable(header)
+          .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
+  }
+}

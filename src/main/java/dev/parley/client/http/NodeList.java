@@ -1,0 +1,168 @@
+package dev.parley.client.http;
+
+import dev.parley.client.LiveEvent;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
+import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
+import dev.parley.crypto.Signatures;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that a client may use: those of its options, and then those that it has learned from
+ * them. Thread-safe.
+ */
+public final class NodeList {
+
+  /** The most nodes that a client is given, and the most that it learns. */
+  public static final int MAX_NODES = 16;
+
+  private final List<URI> given;
+  private volatile Map<URI, NodeId> learned = Map.of();
+  private final Map<URI, Boolean> hasSiblings = new ConcurrentHashMap<>();
+  private volatile URI current;
+  private volatile Future<?> loaded = Future.succeededFuture();
+  private volatile Runnable onAnswer = () -> {};
+  private volatile Runnable onChange = () -> {};
+
+  NodeList(List<URI> given) {
+    this.given = given;
+    this.current = given.get(0);
+  }
+
+  /**
+   * Connects the list to what keeps it up to date.
+   *
+   * @param loaded completes when the stored nodes are in this list; it must not fail
+   * @param onAnswer runs whenever a node has served the user
+   * @param onChange runs when an event stream says that the nodes may have changed
+   */
+  public void keepUpToDate(Future<?> loaded, Runnable onAnswer, Runnable onChange) {
+    this.loaded = loaded;
+    this.onAnswer = onAnswer;
+    this.onChange = onChange;
+  }
+
+  /** Replaces the learned nodes. Each must later show the peer id that it has here. */
+  public void learn(Map<URI, NodeId> nodes) {
+    learned = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
+    if (!all().contains(current)) {
+      current = given.get(0);
+    }
+  }
+
+  /** The nodes of the options. */
+  public List<URI> given() {
+    return given;
+  }
+
+  /** The node that gets the next request. */
+  public URI current() {
+    return current;
+  }
+
+  /** Whether the given nodes have failed, so that a learned one is in use. */
+  public boolean isAtLearnedNode() {
+    return !given.contains(current);
+  }
+
+  public boolean hasSeveral() {
+    return given.size() > 1 || !given.containsAll(learned.keySet());
+  }
+
+  public List<URI> all() {
+    return Stream.concat(given.stream(), learned.keySet().stream()).distinct().toList();
+  }
+
+  /** The node to try after this one. */
+  public URI after(URI node) {
+    List<URI> all = all();
+    return all.get((all.indexOf(node) + 1) % all.size());
+  }
+
+  /** Makes the node after a failed one the current node, and returns it. */
+  public URI leave(URI failed) {
+    URI next = after(failed);
+    current = next;
+    return next;
+  }
+
+  /** No node serves, so the next round begins with the user's own choice again. */
+  void returnToGiven() {
+    if (isAtLearnedNode()) {
+      current = given.get(0);
+    }
+  }
+
+  public Future<?> loaded() {
+    return loaded;
+  }
+
+  /**
+   * Takes the events of a stream.
+   *
+   * @param isResumed whether the stream began at a cursor, so that it tells all changes
+   */
+  public void saw(List<LiveEvent> events, boolean isResumed) {
+    if (events.stream().anyMatch(event -> mayChangeNodes(event, isResumed))) {
+      onChange.run();
+    }
+  }
+
+  private boolean mayChangeNodes(LiveEvent event, boolean isResumed) {
+    if (event instanceof GroupChangeImpl it && it.isOfNetwork()) {
+      return it.op().role() == Role.NODE
+          || learned.values().stream()
+              .map(Signatures::addressOf)
+              .anyMatch(it.op().target()::equals);
+    } else if (event instanceof NewIdentityImpl it) {
+      return Signatures.nodeOf(it.identity()) != null;
+    }
+    return event instanceof LiveEvent.Resync || event instanceof LiveEvent.Ready && !isResumed;
+  }
+
+  void answered() {
+    onAnswer.run();
+  }
+
+  /** Notes what the answer to {@code GET /node} says about siblings, and returns it. */
+  JsonObject described(URI node, JsonObject status) {
+    hasSiblings.put(node, Boolean.TRUE.equals(status.getValue("has_siblings")));
+    return status;
+  }
+
+  /** False only after the node has said that it has none. */
+  public boolean mayHaveSiblings(URI node) {
+    return hasSiblings.getOrDefault(node, true);
+  }
+
+  /**
+   * Throws if another node than the learned one answers at a URL. A load balancer may choose a
+   * sibling, but the client still signs for the learned node.
+   */
+  NodeInfo checked(URI node, NodeInfo info) {
+    NodeId expected = given.contains(node) ? null : learned.get(node);
+    if (expected == null || expected.equals(info.peerId())) {
+      return info;
+    }
+    if (!mayHaveSiblings(node)) {
+      throw new UntrustedAnswerException(node + " is no longer the node " + expected);
+    }
+    return new NodeInfo(
+        expected,
+        info.addresses(),
+        info.protocol(),
+        info.version(),
+        info.limits(),
+        info.isPrivate());
+  }
+}

@@ -1,0 +1,485 @@
+package dev.parley.client.http;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.signal.Signal;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Signs and sends the requests of one user. If a node doesn't answer, the request is signed again
+ * for the next node. A record keeps its time and therefore its id, so it is stored only once even
+ * if several nodes received it.
+ */
+public final class SignedRequests {
+
+  private static final byte[] NO_BODY = new byte[0];
+
+  /** A little more than nodes demand, since a signal is signed a moment after the call. */
+  private static final long SIGNAL_PAUSE_MS = Signal.INTERVAL_MS + 1_000;
+
+  /** How often a request is sent to one URL while a balancer may have a better node for it. */
+  private static final int BALANCER_ATTEMPTS = 3;
+
+  /** A signed request; the body is null for none. */
+  private record Outgoing(Signed signed, byte[] body) {}
+
+  private final ClientOptions options;
+  private final SigningKey key;
+  private final HttpTransport transport;
+  private final NodeList nodes;
+  private final Map<URI, NodeInfo> descriptions;
+  private final AtomicLong lastTs = new AtomicLong();
+  private final AtomicLong lastSignalMs = new AtomicLong();
+
+  /** The offset that is added to this machine's clock after a node has refused its time. */
+  private volatile Duration correction = Duration.ZERO;
+
+  public SignedRequests(Function<NodeList, HttpTransport.Http> http, ClientOptions options) {
+    this.options = options;
+    this.key = options.key();
+
+    this.nodes = new NodeList(options.nodes());
+    this.transport = new HttpTransport(http.apply(nodes), options);
+    this.descriptions = new ConcurrentHashMap<>();
+  }
+
+  private SignedRequests(SignedRequests shared, SigningKey key) {
+    this.options = shared.options;
+    this.key = key;
+    this.transport = shared.transport;
+    this.descriptions = shared.descriptions;
+    this.nodes = shared.nodes;
+    this.correction = shared.correction;
+  }
+
+  /** Requests on the same connections that another key signs, such as that of a link. */
+  public SignedRequests signedBy(SigningKey other) {
+    return new SignedRequests(this, other);
+  }
+
+  public SigningKey key() {
+    return key;
+  }
+
+  public Address address() {
+    return key.address();
+  }
+
+  public NodeList nodes() {
+    return nodes;
+  }
+
+  /** The tokens that name the user's latest writes, as a text; empty for none. */
+  public String written() {
+    return transport.written(address());
+  }
+
+  /** Takes what {@link #written} has returned in an earlier process, unless it is too old. */
+  public void wrote(String tokens, long savedMs) {
+    if (Math.abs(nowMs() - savedMs) <= HttpTransport.WRITE_LIFETIME_MS) {
+      transport.wrote(address(), tokens);
+    }
+  }
+
+  public void saw(Hash op) {
+    transport.saw(op);
+  }
+
+  public Future<NodeInfo> node() {
+    return read(this::describe);
+  }
+
+  public Future<JsonObject> status() {
+    return read(this::status);
+  }
+
+  private Future<JsonObject> status(URI node) {
+    return repeated(node, 1, () -> transport.send(node, "GET", "/node", null, null))
+        .map(json -> nodes.described(node, json));
+  }
+
+  private Future<NodeInfo> describe(URI node) {
+    NodeInfo known = descriptions.get(node);
+    return known != null
+        ? Future.succeededFuture(known)
+        : status(node)
+            .map(json -> nodes.checked(node, AnswerReader.read(json, AnswerReader::node)))
+            .onSuccess(description -> descriptions.put(node, description));
+  }
+
+  /** Sends a GET. All parsers run on a worker thread. */
+  public <T> Future<T> get(String path, Function<JsonObject, T> parser) {
+    return read(getting(path, parser));
+  }
+
+  /** Whether a node answers a cheap signed read right now. It is asked only once. */
+  public Future<Boolean> isServed() {
+    return atAnyNode(getting("/identity/" + address(), json -> true))
+        .otherwise(failure -> failure instanceof ApiException && !Retries.isTemporary(failure));
+  }
+
+  private <T> Function<URI, Future<T>> getting(String path, Function<JsonObject, T> parser) {
+    return request(new Attempts(), "GET", path, author -> get(author, path), parser);
+  }
+
+  private Outgoing get(Author author, String path) {
+    return new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
+  }
+
+  /** Sends a POST without records of the user, which is safe to repeat. */
+  public <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
+    byte[] bytes = utf8(body);
+    Function<Author, Outgoing> signing =
+        author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
+    return read(request(new Attempts(), "POST", path, signing, parser));
+  }
+
+  /**
+   * Gets the list or a piece of a file. Each node is asked once.
+   *
+   * @param isRight runs on a worker thread; bytes that fail it count as a fault of the node
+   */
+  public Future<byte[]> getBytes(String path, Predicate<byte[]> isRight) {
+    return atAnyNode(
+        node ->
+            transfer(node, "GET", path, null)
+                .compose(bytes -> compute(() -> checked(node, bytes, isRight))));
+  }
+
+  private static byte[] checked(URI node, byte[] bytes, Predicate<byte[]> isRight) {
+    if (!isRight.test(bytes)) {
+      throw new UntrustedAnswerException(node + " has sent bytes that are not those of the file");
+    }
+    return bytes;
+  }
+
+  /** Puts the list or a piece of a file to the current node, once. */
+  public Future<Void> putBytes(String path, byte[] body) {
+    return transfer(nodes.current(), "PUT", path, body).mapEmpty();
+  }
+
+  private Future<byte[]> transfer(URI node, String method, String path, byte[] body) {
+    return signed(
+        node,
+        author ->
+            compute(() -> author.request(method, path, nowMs(), body == null ? NO_BODY : body))
+                .compose(signed -> transport.transfer(node, method, path, signed, body)));
+  }
+
+  /** Sends a signal to the current node, once. Does nothing if the last one was a moment ago. */
+  public Future<Void> signal(String path, Function<Signed, Signal> content) {
+    long now = nowMs();
+    long last = lastSignalMs.get();
+    if (Math.abs(now - last) < SIGNAL_PAUSE_MS || !lastSignalMs.compareAndSet(last, now)) {
+      return Future.succeededFuture();
+    }
+    Function<Author, Outgoing> signing =
+        author -> new Outgoing(author.signal(nowMs(), content), utf8(new JsonObject()));
+    return request(new Attempts(), "POST", path, signing, json -> json)
+        .apply(nodes.current())
+        .mapEmpty();
+  }
+
+  /** Opens a stream of events at one of the nodes. */
+  public Future<HttpClientResponse> open(URI node, String path) {
+    return signed(
+        node,
+        author ->
+            compute(() -> get(author, path))
+                .compose(request -> transport.open(node, path, request.signed())));
+  }
+
+  /**
+   * Signs a record and sends it. The headers of the request have the signature of the record.
+   *
+   * @param content makes the record from its author, time and signature
+   * @param body null for none
+   * @param parser gets the response, and the record as it was sent
+   */
+  public <R extends SignedRecord, T> Future<T> write(
+      String method,
+      String path,
+      Function<Signed, R> content,
+      JsonObject body,
+      BiFunction<JsonObject, R, T> parser) {
+    return write(method, path, 0, content, body, parser);
+  }
+
+  /**
+   * The same for a record that replaces another one.
+   *
+   * @param replacedTs the signed time of that record; this one is signed later
+   */
+  public <R extends SignedRecord, T> Future<T> write(
+      String method,
+      String path,
+      long replacedTs,
+      Function<Signed, R> content,
+      JsonObject body,
+      BiFunction<JsonObject, R, T> parser) {
+    return write(method, path, () -> tsAfter(replacedTs), content, record -> {}, body, parser);
+  }
+
+  /** The same with a source of the signed time, and a listener that gets each signed form. */
+  public <R extends SignedRecord, T> Future<T> write(
+      String method,
+      String path,
+      LongSupplier time,
+      Function<Signed, R> content,
+      Consumer<R> onSigned,
+      JsonObject body,
+      BiFunction<JsonObject, R, T> parser) {
+    byte[] bytes = body == null ? null : utf8(body);
+    Attempts attempts = new Attempts();
+    AtomicReference<R> last = new AtomicReference<>();
+    Function<Author, Outgoing> signing =
+        author -> {
+          R before = last.get();
+          boolean isNew = before == null || attempts.renew();
+          R record = author.record(isNew ? time.getAsLong() : before.signed().originTs(), content);
+          onSigned.accept(record);
+          last.set(record);
+          return new Outgoing(record.signed(), bytes);
+        };
+    Function<URI, Future<T>> request =
+        request(attempts, method, path, signing, json -> parser.apply(json, last.get()));
+    return retries()
+        .write(() -> atAnyNode(request), attempts::mayRenew)
+        .recover(
+            failure ->
+                attempts.fail(
+                    () -> last.get().key(), () -> last.get().signed().originTs(), failure));
+  }
+
+  /** Signs a record that {@link #post} will send, with a time that no other record has. */
+  public <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
+    return read(
+        node ->
+            describe(node).compose(info -> compute(() -> author(info).record(nextTs(), content))));
+  }
+
+  /**
+   * Sends signed records in the body of a POST, which is signed as a request.
+   *
+   * @param first the id of the first record
+   * @param body makes the body for the node that the author signs for
+   */
+  public <T> Future<T> post(
+      String path, Hash first, Function<Author, JsonObject> body, Function<JsonObject, T> parser) {
+    Attempts attempts = new Attempts();
+    Function<Author, Outgoing> signing =
+        author -> {
+          byte[] bytes = utf8(body.apply(author));
+          return new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
+        };
+    return retries()
+        .write(() -> atAnyNode(request(attempts, "POST", path, signing, parser)), () -> false)
+        .recover(failure -> attempts.fail(() -> first, () -> 0, failure));
+  }
+
+  private <T> Function<URI, Future<T>> request(
+      Attempts attempts,
+      String method,
+      String path,
+      Function<Author, Outgoing> signing,
+      Function<JsonObject, T> parser) {
+    return node ->
+        signed(
+            node,
+            author ->
+                compute(() -> signing.apply(author))
+                    .compose(
+                        request ->
+                            transport
+                                .send(node, method, path, request.signed(), request.body())
+                                .compose(json -> compute(() -> AnswerReader.read(json, parser)))
+                                .onFailure(failure -> attempts.failed(node, failure))));
+  }
+
+  private <T> Future<T> read(Function<URI, Future<T>> request) {
+    return retries().read(() -> atAnyNode(request));
+  }
+
+  private Retries retries() {
+    return new Retries(this, options.retry());
+  }
+
+  /** Tries the nodes in turn, beginning with the current one. */
+  private <T> Future<T> atAnyNode(Function<URI, Future<T>> request) {
+    return atNode(nodes.current(), 1, request);
+  }
+
+  private <T> Future<T> atNode(URI node, int tried, Function<URI, Future<T>> request) {
+    return request
+        .apply(node)
+        .recover(
+            failure ->
+                Attempts.isFaultOfNode(failure)
+                    ? nodes
+                        .loaded()
+                        .compose(
+                            loaded ->
+                                tried < nodes.all().size()
+                                    ? atNode(nodes.leave(node), tried + 1, request)
+                                    : noneServed(failure))
+                    : Future.failedFuture(failure));
+  }
+
+  private <T> Future<T> noneServed(Throwable failure) {
+    nodes.returnToGiven();
+    return Future.failedFuture(failure);
+  }
+
+  /** Signs and sends a request. Retries once if the node's peer id or clock is not as expected. */
+  private <T> Future<T> signed(URI node, Function<Author, Future<T>> request) {
+    Supplier<Future<T>> attempt = () -> describe(node).compose(info -> request.apply(author(info)));
+    Supplier<Future<T>> corrected =
+        () ->
+            attempt
+                .get()
+                .recover(
+                    failure ->
+                        failure instanceof ApiException refusal && learn(node, refusal)
+                            ? attempt.get()
+                            : Future.failedFuture(failure));
+    // The stored state has the writes of the last process.
+    Future<?> loaded = nodes.loaded().isComplete() ? Future.succeededFuture() : nodes.loaded();
+    return describe(node)
+        .compose(known -> loaded)
+        .compose(ready -> repeated(node, 1, corrected))
+        .andThen(
+            result -> {
+              if (result.succeeded()) {
+                nodes.answered();
+              }
+            });
+  }
+
+  /**
+   * Sends a request again at once, if the URL may be a load balancer with other nodes behind it.
+   */
+  private <T> Future<T> repeated(URI node, int attempt, Supplier<Future<T>> request) {
+    return request
+        .get()
+        .recover(
+            failure ->
+                attempt < BALANCER_ATTEMPTS
+                        && nodes.mayHaveSiblings(node)
+                        && Attempts.maySucceedAtSibling(failure)
+                    ? repeated(node, attempt + 1, request)
+                    : Future.failedFuture(failure));
+  }
+
+  private boolean learn(URI node, ApiException refusal) {
+    if (refusal.code().equals("wrong_node")) {
+      descriptions.remove(node);
+      return true;
+    }
+    Duration skew = refusal.clockSkew();
+    if (skew == null || skew.abs().compareTo(options.maxClockCorrection()) > 0) {
+      return false;
+    }
+    correction = skew;
+    return true;
+  }
+
+  private Author author(NodeInfo node) {
+    return new Author(key, options.signatureVersion(), node.peerId());
+  }
+
+  /** Runs signing and verifying on a worker thread, as they would block the event loop. */
+  public <T> Future<T> compute(Callable<T> work) {
+    return transport.compute(work);
+  }
+
+  /** The query that asks for a page. */
+  public static String page(int limit, String after) {
+    return "?limit=" + limit + (after == null ? "" : "&after=" + after);
+  }
+
+  /** Completes after a delay, or when the client is closed. */
+  public Future<Void> pause(long ms) {
+    return ms == 0 ? Future.succeededFuture() : transport.pause(ms);
+  }
+
+  public void whenClosed(Runnable task, Future<?> until) {
+    transport.whenClosed(task, until);
+  }
+
+  public Future<Void> close() {
+    return transport.close();
+  }
+
+  private static byte[] utf8(JsonObject body) {
+    return HttpTransport.JSON.toString(body).getBytes(StandardCharsets.UTF_8);
+  }
+
+  public long nowMs() {
+    return options.clock().instant().plus(correction).toEpochMilli();
+  }
+
+  /** Returns the time by which messages are erased. See {@link ConfirmedClock}. */
+  public long confirmedNowMs() {
+    return transport.confirmedClock().nowMs();
+  }
+
+  /** Asks the current node for its time, without retries, unless it has just responded. */
+  public Future<Void> confirmTime() {
+    return transport.confirmedClock().isStale()
+        ? transport.send(nodes.current(), "GET", "/node", null, null).mapEmpty()
+        : Future.succeededFuture();
+  }
+
+  /** Whether an hlc is not in the future, allowing for the drift of clocks. */
+  public boolean isDue(long hlc) {
+    return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;
+  }
+
+  /**
+   * A time after that of a replaced record, even if its author's clock was ahead of this one. A
+   * record that is further ahead than nodes accept is from a wrong clock, and any other replaces
+   * it.
+   */
+  public long tsAfter(long replacedTs) {
+    long ts = nextTs();
+    boolean isFromWrongClock = replacedTs > ts + Limits.MAX_STAMP_DISTANCE_MS + Limits.MAX_DRIFT_MS;
+    return isFromWrongClock ? ts : Math.max(ts, replacedTs + 1);
+  }
+
+  /**
+   * Returns unique times, since two messages with the same text and time would have the same id. A
+   * last time far in the future dates from before a clock correction, and is ignored.
+   */
+  public long nextTs() {
+    return lastTs.updateAndGet(
+        last -> {
+          long now = nowMs();
+          boolean isAhead = last >= now && last - now < Limits.REQUEST_WINDOW_MS / 2;
+          return isAhead ? last + 1 : now;
+        });
+  }
+}

@@ -1,0 +1,254 @@
+package dev.parley.client.http;
+
+import dev.parley.base.BaseUrl;
+import dev.parley.base.HttpsProxy;
+import dev.parley.base.Malformed;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.http.HttpTransport.Answer;
+import dev.parley.protocol.records.Pieces;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/** Sends requests concurrently with the Vert.x HTTP client. */
+public final class VertxHttp implements HttpTransport.Http {
+
+  private static final int MAX_CONNECTIONS = 4;
+  private static final int MAX_WAITING = 4_096;
+  private static final int MAX_STREAMS = 64;
+
+  private final Vertx vertx;
+  private final HttpClient http;
+
+  /** A separate client for event streams and files, so that messages don't wait for them. */
+  private final HttpClient streams;
+
+  private final ClientOptions options;
+  private final HangWatch hangs;
+
+  public VertxHttp(Vertx vertx, ClientOptions options, NodeList nodes) {
+    this.vertx = vertx;
+    this.options = options;
+    HttpClientOptions settings =
+        new HttpClientOptions()
+            .setConnectTimeout((int) options.connectTimeout().toMillis())
+            .setTcpNoDelay(true);
+    PoolOptions pool =
+        new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_WAITING);
+    http = vertx.createHttpClient(settings, pool);
+    streams = vertx.createHttpClient(settings, new PoolOptions().setHttp1MaxSize(MAX_STREAMS));
+    hangs =
+        new HangWatch(
+            vertx,
+            nodes,
+            options.hangTimeout(),
+            node -> transfer(node, "GET", "/node", Map.of(), null));
+  }
+
+  @Override
+  public Future<Answer> send(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return exchange(
+        http, node, target(node, method, path), headers, body, HttpTransport.MAX_ANSWER_BYTES);
+  }
+
+  @Override
+  public Future<Answer> transfer(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return exchange(streams, node, target(node, method, path), headers, body, Pieces.PIECE_BYTES);
+  }
+
+  private Future<Answer> exchange(
+      HttpClient client,
+      URI node,
+      RequestOptions target,
+      Map<String, String> headers,
+      byte[] body,
+      int maxBytes) {
+    long timeout = options.nodeTimeout().toMillis();
+    return request(client, node, target.setIdleTimeout(timeout))
+        // A piece of a file may rightly take long.
+        .map(request -> client == http ? hangs.watch(node, request) : request)
+        .compose(
+            request -> send(request, headers, body).compose(answer -> collect(answer, maxBytes)))
+        .timeout(timeout, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
+    long timeout = options.nodeTimeout().toMillis();
+    return request(streams, node, target(node, "GET", path).setConnectTimeout(timeout))
+        .compose(
+            request ->
+                send(hangs.watch(node, request), headers, null)
+                    .map(HttpClientResponse::pause)
+                    .timeout(timeout, TimeUnit.MILLISECONDS)
+                    .onFailure(failure -> request.reset()));
+  }
+
+  private static RequestOptions target(URI node, String method, String path) {
+    boolean https = "https".equals(node.getScheme());
+    int port = node.getPort();
+    return new RequestOptions()
+        .setMethod(HttpMethod.valueOf(method))
+        .setSsl(https)
+        .setHost(node.getHost())
+        .setPort(port >= 0 ? port : https ? 443 : 80)
+        .setURI(BaseUrl.prefix(node) + path);
+  }
+
+  /**
+   * Returns the client's own future, which continues on the connection's event loop. On another
+   * thread, a response could end before its handlers are set.
+   */
+  private static Future<HttpClientRequest> request(
+      HttpClient client, URI node, RequestOptions target) {
+    try {
+      HttpsProxy.forUrl(node).map(VertxHttp::options).ifPresent(target::setProxyOptions);
+    } catch (Malformed e) {
+      return Future.failedFuture(e);
+    }
+    return client.request(target);
+  }
+
+  private static ProxyOptions options(HttpsProxy proxy) {
+    return new ProxyOptions()
+        .setHost(proxy.host())
+        .setPort(proxy.port())
+        .setUsername(proxy.user())
+        .setPassword(proxy.password());
+  }
+
+  private static Future<HttpClientResponse> send(
+      HttpClientRequest request, Map<String, String> headers, byte[] body) {
+    headers.forEach(request::putHeader);
+    return body == null ? request.send() : request.send(Buffer.buffer(body));
+  }
+
+  static Future<Answer> collect(HttpClientResponse response, int maxBytes) {
+    Promise<Answer> answer = Promise.promise();
+    Buffer body = Buffer.buffer();
+    response.exceptionHandler(answer::tryFail);
+    response.handler(
+        chunk -> {
+          if (body.length() + chunk.length() > maxBytes) {
+            answer.tryFail(new UntrustedAnswerException("it is endless"));
+            response.request().reset();
+          } else {
+            body.appendBuffer(chunk);
+          }
+        });
+    response.endHandler(
+        end ->
+            answer.tryComplete(
+                new Answer(
+                    response.statusCode(),
+                    response.getHeader("Date"),
+                    response.getHeader(HttpTransport.WRITTEN),
+                    body.getBytes())));
+    response.resume();
+    return answer.future();
+  }
+
+  @Override
+  public <T> Future<T> compute(Callable<T> work) {
+    return vertx.executeBlocking(work, false);
+  }
+
+  @Override
+  public Future<Void> pause(long ms) {
+    return vertx.timer(ms);
+  }
+
+  @Override
+  public Future<Void> close() {
+    return http.close().eventually(streams::close);
+  }
+
+  /**
+   * Tells a hanging node from a slow request. When an answer is late, it asks the node for its
+   * description. If that gets no answer either, it ends all requests and streams there, so that
+   * they go on at another node. Thread-safe.
+   */
+  private static final class HangWatch {
+
+    private final Vertx vertx;
+    private final NodeList nodes;
+    private final Duration timeout;
+    private final Function<URI, Future<?>> probe;
+    private final Map<HttpClientRequest, URI> open = new ConcurrentHashMap<>();
+    private final Set<URI> probed = ConcurrentHashMap.newKeySet();
+    private volatile long quietUntilNanos = System.nanoTime();
+
+    /**
+     * @param timeout see {@link ClientOptions#hangTimeout}
+     */
+    HangWatch(Vertx vertx, NodeList nodes, Duration timeout, Function<URI, Future<?>> probe) {
+      this.vertx = vertx;
+      this.nodes = nodes;
+      this.timeout = timeout;
+      this.probe = probe;
+    }
+
+    /** Watches a request until its response has ended. Call it on the request's event loop. */
+    HttpClientRequest watch(URI node, HttpClientRequest request) {
+      open.put(request, node);
+      request.response().compose(HttpClientResponse::end).onComplete(done -> open.remove(request));
+      if (nodes.hasSeveral()) {
+        long timer = vertx.setTimer(halfMs(), late -> check(node));
+        request.response().onComplete(done -> vertx.cancelTimer(timer));
+      }
+      return request;
+    }
+
+    private long halfMs() {
+      return Math.max(1, timeout.toMillis() / 2);
+    }
+
+    private void check(URI node) {
+      if (System.nanoTime() - quietUntilNanos < 0 || !probed.add(node)) {
+        return;
+      }
+      probe
+          .apply(node)
+          .timeout(halfMs(), TimeUnit.MILLISECONDS)
+          .onComplete(
+              answer -> {
+                probed.remove(node);
+                if (answer.cause() instanceof TimeoutException) {
+                  giveUp(node);
+                }
+              });
+    }
+
+    private void giveUp(URI node) {
+      // This device's own connection may be the slow part, so the next node gets its whole time.
+      quietUntilNanos = System.nanoTime() + timeout.toNanos();
+      open.forEach(
+          (request, at) -> {
+            if (at.equals(node)) {
+              request.reset(0, new TimeoutException("no answer in time"));
+            }
+          });
+    }
+  }
+}

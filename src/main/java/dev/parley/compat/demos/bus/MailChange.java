@@ -1,0 +1,76 @@
+package dev.parley.compat.demos.bus;
+
+import dev.parley.protocol.Bytes;
+import java.util.List;
+
+/** A change for the mail's writer, which applies them in order. */
+public sealed interface MailChange {
+
+  /** The approximate memory of the waiting change. */
+  default int bytes() {
+    return 64;
+  }
+
+  /** See {@link MailClient#post}. */
+  record Post(Letter letter, boolean away, int quota) implements MailChange {
+    @Override
+    public int bytes() {
+      return 256 + letter.content().length();
+    }
+  }
+
+  /** See {@link MailClient#enqueue}. */
+  record Enqueue(Letter letter, PostResult posted) implements MailChange {
+    @Override
+    public int bytes() {
+      return 256 + letter.content().length();
+    }
+  }
+
+  /** See {@link MailClient#delivered}. */
+  record Delivered(String realm, String to, List<Long> sequences) implements MailChange {
+
+    public Delivered {
+      Letter.requireName(realm, "realm");
+      Letter.requireName(to, "to");
+      sequences = List.copyOf(sequences);
+    }
+
+    @Override
+    public int bytes() {
+      return 64 + 16 * sequences.size();
+    }
+  }
+
+  /** See {@link MailClient#setValue}. */
+  record SetValue(String realm, String name, Bytes value) implements MailChange {
+
+    public SetValue {
+      Letter.requireName(realm, "realm");
+      Letter.requireName(name, "name");
+    }
+
+    @Override
+    public int bytes() {
+      return 256 + value.length();
+    }
+  }
+
+  /** Changes that are sent together. */
+  record Batch(List<MailChange> changes) {
+
+    public Batch {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /** The results of a {@link Batch}, in its order; {@link #NOTHING} for all but posts. */
+  record Done(List<PostResult> posted) {
+
+    public static final PostResult NOTHING = PostResult.refused(null);
+
+    public Done {
+      posted = List.copyOf(posted);
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package dev.parley.compat.demos.bus;
+
+import dev.parley.base.Malformed;
+import dev.parley.compat.demos.bus.MailChange.Done;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Refusal;
+import dev.parley.protocol.Bytes;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Client for the store of the Demos servers, called mail: a queue for each recipient, the history
+ * of conversations, an audit log of all messages, and one value for each name. The mail is always
+ * in the same process. Changes of one event loop turn are sent together, and the writer commits all
+ * waiting changes with one sync.
+ *
+ * <p>Changes are applied, and their futures completed, in order. Futures fail with {@link
+ * Refusal#OVERLOADED} if too many requests are waiting, and with {@link Refusal#UNAVAILABLE} if the
+ * disk is full or failing; then nothing has changed.
+ *
+ * <p>For use on one context only.
+ */
+public final class MailClient {
+
+  /** The most messages in one answer. */
+  public static final int MAX_LETTERS = 500;
+
+  /** The largest value of a name. */
+  public static final int MAX_VALUE_BYTES = 64 << 10;
+
+  private static final DeliveryOptions HERE = new DeliveryOptions().setLocalOnly(true);
+
+  private final Vertx vertx;
+  private final Addresses addresses;
+  private final int maxInFlight;
+  private List<MailChange> changes = new ArrayList<>();
+  private List<Promise<PostResult>> promises = new ArrayList<>();
+  private int inFlight;
+
+  /**
+   * @param maxInFlight how many changes and how many queries may wait; above it they fail with
+   *     {@link Refusal#OVERLOADED}
+   */
+  public MailClient(Vertx vertx, Addresses addresses, int maxInFlight) {
+    this.vertx = vertx;
+    this.addresses = addresses;
+    this.maxInFlight = maxInFlight;
+  }
+
+  /**
+   * Stores a message: in the log, in the history if it has one, and in the recipient's queue if
+   * {@code away}. Completes when it is durable, according to the durability setting.
+   *
+   * @param away whether the recipient isn't connected
+   * @param quota how many messages of the sender may wait in the realm, including this one
+   */
+  public Future<PostResult> post(Letter letter, boolean away, int quota) {
+    return change(new MailChange.Post(letter, away, quota));
+  }
+
+  /**
+   * Queues a message that was posted as not {@code away}, because its recipient has disconnected or
+   * not confirmed it. Quotas don't apply, since it was accepted before.
+   *
+   * @param posted the result of posting it
+   */
+  public Future<Void> enqueue(Letter letter, PostResult posted) {
+    return change(new MailChange.Enqueue(letter, posted)).mapEmpty();
+  }
+
+  /**
+   * Reads a recipient's queue, oldest first. Large messages make the result shorter, but it is
+   * empty only if no message is waiting.
+   *
+   * @param afterSequence the sequence of the last message that the caller has, 0 for none
+   * @param limit at most {@link #MAX_LETTERS}
+   */
+  public Future<List<WaitingLetter>> waiting(
+      String realm, String to, long afterSequence, int limit) {
+    return this.<MailQuery.Letters>ask(new MailQuery.Queue(realm, to, afterSequence, limit))
+        .map(MailQuery.Letters::letters);
+  }
+
+  /** Removes delivered messages from a queue and frees their senders' quota. */
+  public Future<Void> delivered(String realm, String to, List<Long> sequences) {
+    return change(new MailChange.Delivered(realm, to, sequences)).mapEmpty();
+  }
+
+  /**
+   * Reads the messages between two users, in both directions, newest first.
+   *
+   * @param beforeMs only messages before this time; {@link Long#MAX_VALUE} for all
+   * @param beforeId the id of the last message that the caller has, if its time is {@code
+   *     beforeMs}: the page continues after it; null otherwise
+   * @param limit at most {@link #MAX_LETTERS}; large messages make the page shorter
+   */
+  public Future<LetterPage> history(
+      String realm, String one, String other, long beforeMs, String beforeId, int limit) {
+    return ask(new MailQuery.History(realm, one, other, beforeMs, beforeId, limit));
+  }
+
+  /** The value last stored for a name. */
+  public Future<Optional<Bytes>> value(String realm, String name) {
+    return this.<MailQuery.NameValue>ask(new MailQuery.ValueOf(realm, name))
+        .map(fact -> Optional.ofNullable(fact.value()));
+  }
+
+  /**
+   * Stores a value for a name, replacing the old one. The number of names in a realm is limited:
+   * above it the oldest value is evicted, preferably of a name without waiting messages.
+   *
+   * @param name as in {@link Letter}
+   * @param value at most {@link #MAX_VALUE_BYTES}
+   */
+  public Future<Void> setValue(String realm, String name, Bytes value) {
+    if (value.length() > MAX_VALUE_BYTES) {
+      throw new Malformed("value", "must be at most " + MAX_VALUE_BYTES + " bytes");
+    }
+    return change(new MailChange.SetValue(realm, name, value)).mapEmpty();
+  }
+
+  public Future<MailStats> stats() {
+    return ask(new MailQuery.Stats());
+  }
+
+  private Future<PostResult> change(MailChange change) {
+    if (inFlight >= maxInFlight) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many messages wait"));
+    }
+    inFlight++;
+    Promise<PostResult> promise = Promise.promise();
+    changes.add(change);
+    promises.add(promise);
+    if (changes.size() == 1) {
+      vertx.getOrCreateContext().runOnContext(turn -> send());
+    }
+    return promise.future();
+  }
+
+  private void send() {
+    List<Promise<PostResult>> waiting = promises;
+    MailChange.Batch batch = new MailChange.Batch(changes);
+    changes = new ArrayList<>();
+    promises = new ArrayList<>();
+    vertx
+        .eventBus()
+        .<Done>request(MailBus.writer(addresses), batch, HERE)
+        .map(Message::body)
+        .onComplete(
+            answer -> {
+              inFlight -= waiting.size();
+              for (int i = 0; i < waiting.size(); i++) {
+                if (answer.succeeded()) {
+                  waiting.get(i).complete(answer.result().posted().get(i));
+                } else {
+                  waiting.get(i).fail(answer.cause());
+                }
+              }
+            });
+  }
+
+  private <T> Future<T> ask(MailQuery query) {
+    if (inFlight >= maxInFlight) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("too many queries wait"));
+    }
+    inFlight++;
+    return vertx
+        .eventBus()
+        .<T>request(MailBus.reader(addresses), query, HERE)
+        .map(Message::body)
+        .onComplete(answer -> inFlight--);
+  }
+}

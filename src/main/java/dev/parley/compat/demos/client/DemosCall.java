@@ -1,0 +1,66 @@
+package dev.parley.compat.demos.client;
+
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** A request to a server, and the way to recognise its response among all frames. */
+interface DemosCall<T> {
+
+  /** How a frame relates to a request. */
+  enum Part {
+    /** It isn't part of the response. */
+    OTHERS,
+    /** A part of the response; more will follow. */
+    MORE,
+    /** The response is complete, unless a late frame follows. */
+    SETTLE,
+    /** The response is complete. */
+    LAST
+  }
+
+  List<String> frames();
+
+  Part take(JsonObject frame);
+
+  /** The result; throws if the response is an error. */
+  T result();
+
+  /** A request with a single response frame, which may be an error. */
+  final class Single<T> implements DemosCall<T> {
+
+    private final String frame;
+    private final Predicate<JsonObject> mine;
+    private final Function<JsonObject, T> read;
+    private JsonObject answer;
+
+    Single(String frame, Predicate<JsonObject> mine, Function<JsonObject, T> read) {
+      this.frame = frame;
+      this.mine = mine;
+      this.read = read;
+    }
+
+    @Override
+    public List<String> frames() {
+      return List.of(frame);
+    }
+
+    @Override
+    public Part take(JsonObject received) {
+      if (!mine.test(received)) {
+        return Part.OTHERS;
+      }
+      answer = received;
+      return Part.LAST;
+    }
+
+    @Override
+    public T result() {
+      if (DemosFrameReader.isError(answer)) {
+        throw DemosException.of(answer);
+      }
+      return read.apply(answer);
+    }
+  }
+}

@@ -1,0 +1,268 @@
+package dev.parley.compat.demos.mail;
+
+import static dev.parley.compat.demos.mail.MailColumn.CONVERSATIONS;
+import static dev.parley.compat.demos.mail.MailColumn.LETTERS;
+import static dev.parley.compat.demos.mail.MailColumn.REPEATS;
+
+import dev.parley.compat.demos.bus.Letter;
+import dev.parley.compat.demos.bus.MailChange;
+import dev.parley.compat.demos.bus.PostResult;
+import dev.parley.compat.demos.bus.PostResult.Kind;
+import dev.parley.compat.demos.mail.MailBatch.Counted;
+import dev.parley.compat.demos.mail.MailBatch.Counter;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.retention.ExpiryClock;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.protocol.clock.Hlc;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/** Applies changes to the mail, many in one write. For one thread. */
+final class MailWrites implements AutoCloseable {
+
+  /**
+   * The times of a conversation's messages are distinct, so that a client can page by time alone.
+   * They may run ahead of the clock by this much; above it, messages get equal times.
+   */
+  private static final long AHEAD_MS = 1_000;
+
+  private final Database database;
+  private final MailOptions options;
+  private final InstantSource clock;
+  private final ExpiryClock expiryClock;
+  private final Supplier<UUID> ids;
+  private final MailBatch batch;
+  private final AuditLogWriter log;
+  private final MailQueue queue;
+  private final MailValues values;
+  private long expiredTo;
+
+  MailWrites(
+      Database database,
+      MailOptions options,
+      InstantSource clock,
+      ExpiryClock expiryClock,
+      Supplier<UUID> ids) {
+    this.database = database;
+    this.options = options;
+    this.clock = clock;
+    this.expiryClock = expiryClock;
+    this.ids = ids;
+    batch = new MailBatch(database);
+    log = new AuditLogWriter(database, options.signer());
+    queue = new MailQueue(batch, options.boxLimit());
+    values = new MailValues(batch, options.nameLimit());
+  }
+
+  /** Applies a change, which becomes visible with {@link #write}. */
+  PostResult apply(MailChange change) throws RocksDBException {
+    if (change instanceof MailChange.Post post) {
+      return post(post);
+    }
+    if (change instanceof MailChange.Enqueue enqueue) {
+      enqueue(enqueue.letter(), enqueue.posted());
+    } else if (change instanceof MailChange.Delivered delivered) {
+      byte[] box = MailKeys.box(delivered.realm(), delivered.to());
+      for (long sequence : delivered.sequences()) {
+        queue.remove(box, sequence);
+      }
+    } else if (change instanceof MailChange.SetValue set) {
+      values.set(set);
+    }
+    return MailChange.Done.NOTHING;
+  }
+
+  /** Writes all applied changes atomically. */
+  void write() throws RocksDBException {
+    log.sign(batch);
+    batch.write();
+    log.written();
+    batch.clear();
+  }
+
+  /** Discards applied changes that were not written. */
+  void reset() {
+    log.reset();
+    batch.clear();
+  }
+
+  long logged() {
+    return log.length();
+  }
+
+  private PostResult post(MailChange.Post post) throws RocksDBException {
+    Letter letter = post.letter();
+    byte[] content = AuditEntry.sha256().digest(letter.content().view());
+    if (letter.hasHistory()) {
+      PostResult before = repeated(letter);
+      if (before != null) {
+        return before;
+      }
+    }
+    Kind refusal = post.away() ? queue.refusal(letter, post.quota()) : null;
+    return refusal == null ? keep(letter, post.away(), content) : PostResult.refused(refusal);
+  }
+
+  private PostResult repeated(Letter letter) throws RocksDBException {
+    byte[] known = batch.get(REPEATS, MailKeys.repeat(letter));
+    if (known == null) {
+      return null;
+    }
+    long sequence = Keys.longAt(known, 0);
+    LetterRow row = LetterRow.decode(batch.get(LETTERS, MailKeys.sequence(sequence)));
+    return new PostResult(Kind.REPEATED, row.idText(), sequence, row.timeMs(), row.wasAway());
+  }
+
+  private PostResult keep(Letter letter, boolean away, byte[] content) throws RocksDBException {
+    byte[] pair = MailKeys.pair(letter.realm(), letter.from(), letter.to());
+    Counter together =
+        letter.hasHistory() ? batch.counter(Counted.CONVERSATION, pair) : Counter.NONE;
+    long timeMs = after(together.mark());
+    AuditEntry entry = log.append(batch, timeMs, letter, content);
+    byte[] id = LetterRow.id(ids.get());
+    LetterRow row = new LetterRow(timeMs, away, id, entry.hash().view(), letter);
+    byte[] sequence = MailKeys.sequence(entry.sequence());
+    if (away || letter.hasHistory()) {
+      batch.put(LETTERS, sequence, row.encode());
+    }
+    if (letter.hasHistory()) {
+      batch.put(CONVERSATIONS, MailKeys.conversation(pair, timeMs, id), sequence);
+      batch.put(REPEATS, MailKeys.repeat(letter), sequence);
+      batch.counter(Counted.CONVERSATION, pair, together.plus(1).marked(timeMs));
+      shorten(pair, together.count() + 1);
+    }
+    if (away) {
+      queue.add(letter, entry.sequence());
+    }
+    return new PostResult(Kind.KEPT, row.idText(), entry.sequence(), timeMs, away);
+  }
+
+  private long after(long lastMs) {
+    long now = clock.millis();
+    if (lastMs < now || lastMs > now + Hlc.DAY_MS) {
+      // The last message is older, or the clock was far ahead and has been corrected.
+      return now;
+    }
+    return Math.max(lastMs, Math.min(lastMs + 1, now + AHEAD_MS));
+  }
+
+  private void enqueue(Letter letter, PostResult posted) throws RocksDBException {
+    byte[] key = MailKeys.sequence(posted.sequence());
+    if (queue.holds(letter, posted.sequence())) {
+      return;
+    }
+    byte[] kept = batch.get(LETTERS, key);
+    if (letter.hasHistory() && kept == null) {
+      // It has expired.
+      return;
+    }
+    LetterRow row =
+        kept == null
+            ? new LetterRow(
+                posted.timeMs(),
+                true,
+                LetterRow.id(UUID.fromString(posted.id())),
+                new byte[AuditEntry.HASH],
+                letter)
+            : LetterRow.decode(kept).waiting();
+    batch.put(LETTERS, key, row.encode());
+    queue.add(letter, posted.sequence());
+  }
+
+  /** Deletes the oldest messages of a conversation that is too long, many at a time. */
+  private void shorten(byte[] pair, int count) throws RocksDBException {
+    int limit = options.conversationLimit();
+    if (count <= limit + limit / 8) {
+      return;
+    }
+    List<Long> oldest = new ArrayList<>();
+    try (RocksIterator rows = batch.scan(CONVERSATIONS)) {
+      rows.seek(pair);
+      while (rows.isValid() && oldest.size() < count - limit && Keys.startsWith(rows.key(), pair)) {
+        oldest.add(Keys.longAt(rows.value(), 0));
+        rows.next();
+      }
+    }
+    for (long sequence : oldest) {
+      byte[] key = MailKeys.sequence(sequence);
+      remove(sequence, LetterRow.decode(batch.get(LETTERS, key)));
+    }
+  }
+
+  private void remove(long sequence, LetterRow row) throws RocksDBException {
+    Letter letter = row.letter();
+    queue.remove(MailKeys.box(letter.realm(), letter.to()), sequence);
+    batch.delete(LETTERS, MailKeys.sequence(sequence));
+    if (letter.hasHistory()) {
+      byte[] pair = MailKeys.pair(letter.realm(), letter.from(), letter.to());
+      batch.delete(CONVERSATIONS, MailKeys.conversation(pair, row.timeMs(), row.id()));
+      batch.delete(REPEATS, MailKeys.repeat(letter));
+      Counter together = batch.counter(Counted.CONVERSATION, pair);
+      batch.counter(Counted.CONVERSATION, pair, together.plus(-1));
+    }
+  }
+
+  /**
+   * Deletes expired messages, at most {@code limit}, and writes the change.
+   *
+   * @return how many
+   */
+  int expire(int limit) throws RocksDBException {
+    long end = endOfOld(expiryClock.nowMs() - options.keepLetters().toMillis(), limit);
+    int deleted = 0;
+    long last = expiredTo;
+    try (RocksIterator rows = database.scanOnce(LETTERS)) {
+      rows.seek(MailKeys.sequence(expiredTo));
+      while (rows.isValid() && deleted < limit && Keys.longAt(rows.key(), 0) <= end) {
+        last = Keys.longAt(rows.key(), 0);
+        remove(last, LetterRow.decode(rows.value()));
+        deleted++;
+        rows.next();
+      }
+    }
+    write();
+    expiryClock.store();
+    expiredTo = last;
+    return deleted;
+  }
+
+  /**
+   * The last of at most {@code limit} messages before the cutoff, -1 if there is none. Messages
+   * with a time in the future count as old: the clock was ahead when they arrived.
+   */
+  private long endOfOld(long cutoffMs, int limit) {
+    long latest = expiryClock.latestMs() + AHEAD_MS;
+    long end = -1;
+    int found = 0;
+    try (RocksIterator rows = database.scanOnce(LETTERS)) {
+      for (rows.seek(MailKeys.sequence(expiredTo)); rows.isValid() && found < limit; rows.next()) {
+        long timeMs = LetterRow.timeOf(rows.value());
+        if (timeMs < cutoffMs) {
+          end = Keys.longAt(rows.key(), 0);
+          found++;
+        } else if (timeMs <= latest) {
+          break;
+        }
+      }
+    }
+    return end;
+  }
+
+  /** Removes expired entries of the audit log; true if there may be more. */
+  boolean expireLog() throws RocksDBException {
+    return !options.keepLog().isZero()
+        && log.removeBefore(
+            expiryClock.nowMs() - options.keepLog().toMillis(), expiryClock.latestMs() + AHEAD_MS);
+  }
+
+  @Override
+  public void close() {
+    expiryClock.storeBeforeClosing();
+    batch.close();
+  }
+}

@@ -1,0 +1,37 @@
+package dev.parley.compat.demos.server;
+
+import java.time.Duration;
+
+/** Counts attempts in a window of time that begins with the first of them. */
+final class AttemptWindow {
+
+  private final long lengthNanos;
+  private long beganAt;
+  private int attempts;
+
+  AttemptWindow(Duration length) {
+    this.lengthNanos = length.toNanos();
+  }
+
+  /**
+   * Counts an attempt, unless the window already has {@code most}.
+   *
+   * @return 0 if it is allowed, otherwise the nanoseconds until the next one is
+   */
+  long take(int most, long now) {
+    if (isOver(now)) {
+      beganAt = now;
+      attempts = 0;
+    }
+    if (attempts >= most) {
+      return beganAt + lengthNanos - now;
+    }
+    attempts++;
+    return 0;
+  }
+
+  /** Whether the window is empty or has expired, so that it can be removed. */
+  boolean isOver(long now) {
+    return attempts == 0 || now - beganAt >= lengthNanos;
+  }
+}

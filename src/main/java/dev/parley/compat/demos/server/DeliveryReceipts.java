@@ -1,0 +1,134 @@
+package dev.parley.compat.demos.server;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds out which messages have arrived at a client: by the pong to a ping sent after them, or by
+ * the client's own acknowledgements if it promised them at its registration.
+ */
+public final class DeliveryReceipts {
+
+  /** The registration field by which a client promises acknowledgements. */
+  public static final String ACKS = "acks";
+
+  private final Socket socket;
+  private final PushQueue pushes;
+  private final Map<String, Promise<Void>> awaited = new HashMap<>();
+  private boolean acknowledged;
+  private long unproven;
+  private Future<Void> ping;
+  private Future<Void> nextPing;
+
+  public DeliveryReceipts(Socket socket, PushQueue pushes) {
+    this.socket = socket;
+    this.pushes = pushes;
+    socket
+        .ended()
+        .onComplete(
+            gone -> {
+              List<Promise<Void>> never = List.copyOf(awaited.values());
+              awaited.clear();
+              never.forEach(promise -> promise.fail("the client is gone"));
+            });
+  }
+
+  /** Switches to acknowledgements by the client. */
+  public void useClientAcks(boolean acknowledges) {
+    acknowledged = acknowledges;
+  }
+
+  public boolean usesClientAcks() {
+    return acknowledged;
+  }
+
+  /** The id with which the client acknowledges a message; null if it doesn't. */
+  public String idOf(long sequence) {
+    return acknowledged ? Long.toString(sequence) : null;
+  }
+
+  /** Whether there is memory to keep one more message until it has arrived. */
+  public boolean haveRoom(int bytes) {
+    return socket.canHoldUnconfirmed(unproven, unproven + bytes);
+  }
+
+  /**
+   * Sends a message that is in no queue.
+   *
+   * @return completes when it has arrived, fails if that is unknown; the caller must keep it until
+   *     then
+   */
+  public Future<Void> pass(byte[] letter) {
+    addUnconfirmed(letter.length);
+    return pushes
+        .push(letter)
+        .compose(sent -> confirmed())
+        .onComplete(settled -> addUnconfirmed(-letter.length));
+  }
+
+  private void addUnconfirmed(int bytes) {
+    socket.updateUnconfirmed(unproven, unproven + bytes);
+    unproven += bytes;
+  }
+
+  /**
+   * Sends a ping after all written messages; messages written while one is pending share the next.
+   */
+  private Future<Void> confirmed() {
+    if (ping == null) {
+      ping = socket.confirm();
+      Future<Void> sent = ping;
+      sent.onComplete(answered -> ping = null);
+      return sent;
+    }
+    if (nextPing == null) {
+      nextPing =
+          ping.transform(
+              answered -> {
+                nextPing = null;
+                return confirmed();
+              });
+    }
+    return nextPing;
+  }
+
+  /**
+   * Sends messages.
+   *
+   * @param letters their frames
+   * @param ids their {@link #idOf ids}
+   * @return a future for each, which completes when it has arrived and fails if it never will
+   */
+  public List<Future<Void>> send(List<byte[]> letters, List<String> ids) {
+    List<Future<Void>> sent = new ArrayList<>(letters.size());
+    letters.forEach(letter -> sent.add(pushes.push(letter)));
+    if (!acknowledged) {
+      Future<Void> arrived = Future.join(sent).compose(all -> socket.confirm());
+      return Collections.nCopies(letters.size(), arrived);
+    }
+    List<Future<Void>> acknowledged = new ArrayList<>(letters.size());
+    for (String id : ids) {
+      Promise<Void> word = Promise.promise();
+      if (socket.isOpen()) {
+        awaited.put(id, word);
+      } else {
+        word.fail("the client is gone");
+      }
+      acknowledged.add(word.future());
+    }
+    return acknowledged;
+  }
+
+  /** The client has acknowledged a message. */
+  public void acknowledged(Json id) {
+    Promise<Void> word = awaited.remove(id.text());
+    if (word != null) {
+      word.complete();
+    }
+  }
+}

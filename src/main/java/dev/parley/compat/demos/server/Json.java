@@ -1,0 +1,202 @@
+package dev.parley.compat.demos.server;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import dev.parley.protocol.Bytes;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/** A JSON value inside of a message. It is parsed lazily, and forwarded byte for byte. */
+public final class Json {
+
+  /** An absent member. */
+  public static final Json ABSENT = new Json(new byte[0], 0, 0);
+
+  private static final int MAX_SHOWN = 256;
+
+  static final int MAX_DEPTH = 128;
+
+  /**
+   * The size of a message bounds its names and numbers. A shared table would retain hostile names.
+   */
+  private static final JsonFactory FACTORY =
+      new JsonFactoryBuilder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(MAX_DEPTH)
+                  .maxNameLength(Integer.MAX_VALUE)
+                  .maxNumberLength(Integer.MAX_VALUE)
+                  .build())
+          .build();
+
+  private final byte[] bytes;
+  private final int from;
+  private final int to;
+
+  private Json(byte[] bytes, int from, int to) {
+    this.bytes = bytes;
+    this.from = from;
+    this.to = to;
+  }
+
+  /**
+   * Parses a message.
+   *
+   * @param bytes the message; not copied, so it must not change
+   */
+  public static Json parse(byte[] bytes) throws InvalidJson {
+    // Strings are forwarded to other clients, which must not get invalid UTF-8.
+    if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), StandardCharsets.UTF_8)) {
+      throw new InvalidJson("Invalid UTF-8");
+    }
+    Json message = new Json(bytes, 0, bytes.length);
+    try (JsonParser parser = message.parser()) {
+      if (parser.nextToken() == null) {
+        throw new InvalidJson("Unexpected end");
+      }
+      Json value = message.currentValue(parser);
+      if (parser.nextToken() != null) {
+        throw new InvalidJson("Unexpected character after the value at byte " + value.to);
+      }
+      return value;
+    } catch (StreamConstraintsException e) {
+      throw new InvalidJson("Nested deeper than " + MAX_DEPTH);
+    } catch (JsonEOFException e) {
+      throw new InvalidJson("Unexpected end");
+    } catch (JsonProcessingException e) {
+      throw new InvalidJson("Unexpected character at byte " + e.getLocation().getCharOffset());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The parser reads each byte as one character, so that its offsets are those of the bytes. */
+  private JsonParser parser() throws IOException {
+    return FACTORY.createParser(
+        StandardCharsets.ISO_8859_1.decode(ByteBuffer.wrap(bytes, from, length())).array());
+  }
+
+  /** Skips the value at the parser's current token, and returns its range. */
+  private Json currentValue(JsonParser parser) throws IOException {
+    int start = from + (int) parser.currentTokenLocation().getCharOffset();
+    if (parser.currentToken().isNumeric()) {
+      return new Json(bytes, start, start + parser.getTextLength());
+    }
+    parser.skipChildren().finishToken();
+    return new Json(bytes, start, from + (int) parser.currentLocation().getCharOffset());
+  }
+
+  public boolean isObject() {
+    return first() == '{';
+  }
+
+  public boolean isArray() {
+    return first() == '[';
+  }
+
+  public boolean isText() {
+    return first() == '"';
+  }
+
+  public boolean isNumber() {
+    return first() == '-' || first() >= '0' && first() <= '9';
+  }
+
+  public boolean isNull() {
+    return first() == 'n';
+  }
+
+  /** Whether the value is truthy in JavaScript: not absent, null, "", 0 or false. */
+  public boolean isTruthy() {
+    return switch (first()) {
+      case 0, 'n', 'f' -> false;
+      case '"' -> to - from > 2;
+      case '{', '[', 't' -> true;
+      default -> isMoreThanZero();
+    };
+  }
+
+  /** How many bytes it takes. */
+  public int length() {
+    return to - from;
+  }
+
+  /** A copy of its bytes. */
+  public Bytes raw() {
+    return Bytes.of(Arrays.copyOfRange(bytes, from, to));
+  }
+
+  /** Its source text. */
+  public String source() {
+    return new String(bytes, from, to - from, StandardCharsets.UTF_8);
+  }
+
+  /** Its shortened text, for error messages. */
+  public String shown() {
+    String whole = isText() ? text() : source();
+    return whole.length() <= MAX_SHOWN ? whole : whole.substring(0, MAX_SHOWN);
+  }
+
+  /** The value of a string; "" for other types. */
+  public String text() {
+    if (!isText()) {
+      return "";
+    }
+    try (JsonParser parser = FACTORY.createParser(source())) {
+      return parser.nextTextValue();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * The members of an object with these ASCII names, {@link #ABSENT} if missing. Of duplicate names
+   * the last one counts, as in JavaScript.
+   */
+  public Map<String, Json> members(String... names) {
+    Map<String, Json> found = new HashMap<>();
+    for (String name : names) {
+      found.put(name, ABSENT);
+    }
+    if (!isObject()) {
+      return found;
+    }
+    try (JsonParser parser = parser()) {
+      parser.nextToken();
+      while (parser.nextValue() != JsonToken.END_OBJECT) {
+        found.replace(parser.currentName(), currentValue(parser));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return found;
+  }
+
+  private byte first() {
+    return from == to ? 0 : bytes[from];
+  }
+
+  /** JavaScript rounds numbers that are too small for a double to zero. */
+  private boolean isMoreThanZero() {
+    for (int i = from; i < to && bytes[i] != 'e' && bytes[i] != 'E'; i++) {
+      if (bytes[i] >= '1' && bytes[i] <= '9') {
+        return to - from > 300 || Double.parseDouble(source()) != 0;
+      }
+    }
+    return false;
+  }
+}

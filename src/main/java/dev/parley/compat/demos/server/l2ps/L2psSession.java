@@ -1,0 +1,60 @@
+package dev.parley.compat.demos.server.l2ps;
+
+import dev.parley.compat.demos.server.DeliveryReceipts;
+import dev.parley.compat.demos.server.OrderedReplies;
+import dev.parley.compat.demos.server.PushQueue;
+import dev.parley.compat.demos.server.Socket;
+import io.vertx.core.Vertx;
+
+/** The state of a connection: its identity and its pending messages. */
+final class L2psSession {
+
+  private final Socket socket;
+  private final PushQueue pushes;
+  private final DeliveryReceipts receipts;
+  private Room room;
+  private Member member;
+
+  /** The pending replies to its messages that are being stored. */
+  final OrderedReplies turns = new OrderedReplies();
+
+  L2psSession(Vertx vertx, Socket socket) {
+    this.socket = socket;
+    this.pushes = new PushQueue(vertx, socket);
+    this.receipts = new DeliveryReceipts(socket, pushes);
+  }
+
+  PushQueue pushes() {
+    return pushes;
+  }
+
+  DeliveryReceipts receipts() {
+    return receipts;
+  }
+
+  Socket socket() {
+    return socket;
+  }
+
+  /** The network in which it is registered; null if it isn't. */
+  Room room() {
+    return room;
+  }
+
+  /** The member as which it is registered. */
+  Member member() {
+    return member;
+  }
+
+  /** Sets its registration; both are null after it has left. */
+  void setRegistration(Member newMember, Room newRoom) {
+    member = newMember;
+    room = newRoom;
+  }
+
+  void requireRegistered(String refusal) {
+    if (room == null) {
+      throw L2psError.Code.REGISTRATION_REQUIRED.because(refusal);
+    }
+  }
+}

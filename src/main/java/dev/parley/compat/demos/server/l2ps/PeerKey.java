@@ -1,0 +1,31 @@
+package dev.parley.compat.demos.server.l2ps;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Normalizes public keys in hex, which identify peers. */
+final class PeerKey {
+
+  private static final Pattern HEX = Pattern.compile("(0[xX])?[0-9a-fA-F]{1,256}");
+
+  /** The length of an Ed25519 key in hex. */
+  private static final int SHORTEST = 64;
+
+  private PeerKey() {}
+
+  /** The key in lower case without {@code 0x}; null if it isn't hex. */
+  static String canonical(String spelled) {
+    return HEX.matcher(spelled).matches() ? withoutPrefix(spelled).toLowerCase(Locale.ROOT) : null;
+  }
+
+  /** The same, for keys that can register. */
+  static String registrable(String spelled) {
+    String key = canonical(spelled);
+    return key == null || key.length() < SHORTEST ? null : key;
+  }
+
+  /** Hex without {@code 0x} in front of it. */
+  static String withoutPrefix(String hex) {
+    return hex.startsWith("0x") || hex.startsWith("0X") ? hex.substring(2) : hex;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.parley.compat.demos.server.l2ps;
+
+import static dev.parley.compat.demos.server.l2ps.L2psError.Code.INVALID_PROOF;
+
+import dev.parley.compat.demos.bus.MailClient;
+import dev.parley.compat.demos.proof.ProofAlgorithm;
+import dev.parley.protocol.Bytes;
+import io.vertx.core.Future;
+import io.vertx.core.WorkerExecutor;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Verifies that a client has its key (specification B.4, B.7). The original server accepts an old
+ * proof again from anybody. Here a proof must be recent, and one for a registration is valid once:
+ * used ones are stored for a few minutes, even across a restart (replay protection).
+ */
+final class Proofs {
+
+  /** The most stored proofs of one address; older ones than these are refused. */
+  private static final int REMEMBERED = 16;
+
+  /** The largest difference between a proof's time and the server's. */
+  private static final long WINDOW_MS = 300_000;
+
+  private static final int KEY_DIGITS = 64;
+
+  private final InstantSource clock;
+  private final MailClient mail;
+  private final WorkerExecutor workers;
+  private final Map<String, Future<?>> turns = new HashMap<>();
+
+  Proofs(InstantSource clock, MailClient mail, WorkerExecutor workers) {
+    this.clock = clock;
+    this.mail = mail;
+    this.workers = workers;
+  }
+
+  /**
+   * Verifies that one of these texts was signed; fails with the error response.
+   *
+   * @param address the key, as {@link PeerKey} writes it
+   */
+  Future<Void> signed(String address, List<String> texts, String proof) {
+    if (address.length() != KEY_DIGITS) {
+      return Future.failedFuture(
+          INVALID_PROOF.because("Proof verification error: an ed25519 key has 64 hex digits"));
+    }
+    byte[] key = HexFormat.of().parseHex(address);
+    byte[] signature = bytes(PeerKey.withoutPrefix(proof));
+    return workers
+        .executeBlocking(() -> isSigned(key, texts, signature), false)
+        .compose(
+            right ->
+                right
+                    ? Future.<Void>succeededFuture()
+                    : Future.failedFuture(INVALID_PROOF.because("Signature verification failed")));
+  }
+
+  private static boolean isSigned(byte[] key, List<String> texts, byte[] signature) {
+    return texts.stream()
+        .anyMatch(
+            text ->
+                ProofAlgorithm.ED25519.verify(
+                    key, text.getBytes(StandardCharsets.UTF_8), signature));
+  }
+
+  /** Decodes hex; ignores an odd digit at the end, and returns no bytes for invalid hex. */
+  private static byte[] bytes(String hex) {
+    int digits = hex.length() / 2 * 2;
+    boolean isHex = hex.chars().limit(digits).allMatch(HexFormat::isHexDigit);
+    return isHex ? HexFormat.of().parseHex(hex, 0, digits) : new byte[digits / 2];
+  }
+
+  /** Whether the time of a proof is recent. */
+  boolean isFresh(Request request) {
+    long ms = request.timestampMs();
+    return ms >= 0 && Math.abs(clock.millis() - ms) <= WINDOW_MS;
+  }
+
+  /** Checks that an address hasn't used this proof before, and stores it as used. */
+  Future<Void> firstUse(String realm, String address, Request request) {
+    String turn = realm + '/' + address;
+    Future<?> before = turns.getOrDefault(turn, Future.succeededFuture());
+    Future<Void> mine =
+        before.transform(
+            done ->
+                mail.value(realm, address)
+                    .compose(known -> remember(realm, address, known, request.timestampMs())));
+    turns.put(turn, mine);
+    return mine.onComplete(done -> turns.remove(turn, mine));
+  }
+
+  private Future<Void> remember(String realm, String address, Optional<Bytes> known, long ms) {
+    TreeSet<Long> used = new TreeSet<>();
+    known.ifPresent(bytes -> read(bytes, used));
+    boolean full = used.size() == REMEMBERED;
+    if (used.contains(ms) || full && ms < used.first()) {
+      return Future.failedFuture(
+          INVALID_PROOF.because("Proof verification error: this proof was already used"));
+    }
+    used.add(ms);
+    if (full) {
+      used.pollFirst();
+    }
+    return mail.setValue(realm, address, write(used));
+  }
+
+  /** Drops times that would be refused for their age anyway. */
+  private void read(Bytes bytes, TreeSet<Long> used) {
+    long oldest = clock.millis() - WINDOW_MS;
+    ByteBuffer times = ByteBuffer.wrap(bytes.view());
+    while (times.remaining() >= Long.BYTES) {
+      long ms = times.getLong();
+      if (ms >= oldest) {
+        used.add(ms);
+      }
+    }
+  }
+
+  private static Bytes write(TreeSet<Long> used) {
+    ByteBuffer times = ByteBuffer.allocate(Long.BYTES * used.size());
+    used.forEach(times::putLong);
+    return Bytes.of(times.array());
+  }
+}

@@ -1,0 +1,34 @@
+package dev.parley.compat.demos.server.signaling;
+
+/** The types of error frames (specification A.3). */
+enum ErrorType {
+  INVALID_MESSAGE,
+  CLIENT_ID_TAKEN,
+  INVALID_PUBLIC_KEY,
+  INVALID_PROOF,
+  REGISTRATION_REQUIRED,
+  PEER_NOT_FOUND,
+  INTERNAL_ERROR;
+
+  /** Creates an error with the text for the client. */
+  Refused because(String details) {
+    return new Refused(this, details);
+  }
+
+  /** A request that ends with an error frame. */
+  static final class Refused extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final ErrorType type;
+
+    private Refused(ErrorType type, String details) {
+      super(details, null, false, false);
+      this.type = type;
+    }
+
+    ErrorType type() {
+      return type;
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.parley.compat.demos.server.signaling;
+
+import dev.parley.compat.demos.server.QueueDelivery;
+import dev.parley.protocol.Bytes;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The registered clients, in the order of their registration. */
+final class RegisteredClients {
+
+  /** A registered client. */
+  static final class Client {
+
+    private final String id;
+    private final Bytes publicKey;
+    private final SignalingSession session;
+
+    /** Delivers its queue; set when it is registered. */
+    QueueDelivery delivery;
+
+    Client(String id, Bytes publicKey, SignalingSession session) {
+      this.id = id;
+      this.publicKey = publicKey;
+      this.session = session;
+    }
+
+    String id() {
+      return id;
+    }
+
+    /** JSON, as the client sent it. */
+    Bytes publicKey() {
+      return publicKey;
+    }
+
+    SignalingSession session() {
+      return session;
+    }
+  }
+
+  private final Map<String, Client> clients = new LinkedHashMap<>();
+  private byte[] listed;
+  private volatile int size;
+
+  /** Null if there is none. */
+  Client get(String id) {
+    return clients.get(id);
+  }
+
+  boolean has(String id) {
+    return clients.containsKey(id);
+  }
+
+  void add(Client client) {
+    clients.put(client.id(), client);
+    client.session().id(client.id());
+    changed();
+  }
+
+  void remove(String id) {
+    clients.remove(id);
+    changed();
+  }
+
+  /** The number of clients; any thread may call it. */
+  int size() {
+    return size;
+  }
+
+  /** The cached response to {@code discover}. */
+  byte[] listed() {
+    if (listed == null) {
+      listed = ServerFrames.peers(clients.keySet());
+    }
+    return listed;
+  }
+
+  private void changed() {
+    listed = null;
+    size = clients.size();
+  }
+}

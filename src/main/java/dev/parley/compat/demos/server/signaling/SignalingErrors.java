@@ -1,0 +1,38 @@
+package dev.parley.compat.demos.server.signaling;
+
+import java.time.InstantSource;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Sends error frames to clients. */
+final class SignalingErrors {
+
+  private final InstantSource clock;
+  final LongAdder errors = new LongAdder();
+
+  SignalingErrors(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  void refuse(SignalingSession session, ErrorType.Refused refused, String messageId) {
+    session.answer(refusal(refused, messageId));
+  }
+
+  /** Encodes an error frame. */
+  byte[] refusal(ErrorType.Refused refused, String messageId) {
+    errors.increment();
+    return ServerFrames.error(refused, messageId, clock.instant());
+  }
+
+  /**
+   * The same for any failure.
+   *
+   * @param otherwise the text for unexpected failures
+   */
+  void refuse(SignalingSession session, Throwable failure, String otherwise) {
+    boolean known = failure instanceof ErrorType.Refused;
+    refuse(
+        session,
+        known ? (ErrorType.Refused) failure : ErrorType.INTERNAL_ERROR.because(otherwise),
+        null);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.parley.compat.demos.server.signaling;
+
+import dev.parley.compat.demos.bus.WaitingLetter;
+import dev.parley.compat.demos.server.DeliveryReceipts;
+import dev.parley.compat.demos.server.OrderedReplies;
+import dev.parley.compat.demos.server.PushQueue;
+import dev.parley.compat.demos.server.Socket;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The state of a connection: its id and its pending messages. */
+final class SignalingSession {
+
+  private final Socket socket;
+  private final PushQueue pushes;
+  private final DeliveryReceipts receipts;
+  private String id;
+  private String challenge;
+
+  /** The pending replies to its messages that are being stored. */
+  final OrderedReplies turns = new OrderedReplies();
+
+  SignalingSession(Vertx vertx, Socket socket) {
+    this.socket = socket;
+    this.pushes = new PushQueue(vertx, socket);
+    this.receipts = new DeliveryReceipts(socket, pushes);
+  }
+
+  Socket socket() {
+    return socket;
+  }
+
+  PushQueue pushes() {
+    return pushes;
+  }
+
+  DeliveryReceipts receipts() {
+    return receipts;
+  }
+
+  /** The registered id; null before the registration. */
+  String id() {
+    return id;
+  }
+
+  void id(String registered) {
+    id = registered;
+    challenge = null;
+  }
+
+  /** The challenge for the registration; null if none was requested. */
+  String challenge() {
+    return challenge;
+  }
+
+  void challenge(String fresh) {
+    challenge = fresh;
+  }
+
+  void answer(byte[] frame) {
+    socket.send(frame);
+  }
+
+  /** Delivers queued messages. */
+  List<Future<Void>> deliver(List<WaitingLetter> letters) {
+    List<byte[]> frames = new ArrayList<>(letters.size());
+    List<String> ids = new ArrayList<>(letters.size());
+    for (WaitingLetter letter : letters) {
+      String ackId = receipts.idOf(letter.sequence());
+      frames.add(ServerFrames.message(letter.content(), letter.from(), letter.timeMs(), ackId));
+      ids.add(ackId);
+    }
+    return receipts.send(frames, ids);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.parley.compat.demos.server.signaling;
+
+import dev.parley.compat.demos.proof.ProofAlgorithm;
+import dev.parley.compat.demos.server.Json;
+import dev.parley.protocol.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+
+/**
+ * The signed proof of a registration (specification A.4).
+ *
+ * @param signature by the key over the message
+ */
+record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] signature) {
+
+  /** The prefix of a signed answer to a challenge. */
+  private static final String CHALLENGE = "[\"im-register-v1\",";
+
+  private static final int MAX_TEXT = 64 * 1024;
+
+  /** Throws {@link IllegalArgumentException} if it cannot be read. */
+  static SignedProof read(Json verification) {
+    Map<String, Json> members =
+        verification.members(
+            "algorithm", "serializedSignedData", "serializedPublicKey", "serializedMessage");
+    ProofAlgorithm algorithm =
+        ProofAlgorithm.named(text(members, "algorithm"))
+            .orElseThrow(() -> new IllegalArgumentException("unknown algorithm"));
+    return new SignedProof(
+        algorithm,
+        base64(members, "serializedPublicKey"),
+        base64(members, "serializedMessage"),
+        base64(members, "serializedSignedData"));
+  }
+
+  /** Verifies the signature, which is slow; see {@link ProofAlgorithm#verify}. */
+  boolean holds() {
+    return algorithm.verify(key, message, signature);
+  }
+
+  /** Whether it answers any challenge. */
+  boolean isForChallenge() {
+    byte[] start = CHALLENGE.getBytes(StandardCharsets.US_ASCII);
+    return message.length > start.length
+        && Arrays.equals(message, 0, start.length, start, 0, start.length);
+  }
+
+  /**
+   * Whether it was signed for this registration.
+   *
+   * @param publicKey the bytes that are registered
+   * @param challenge that the connection was given, null for none
+   */
+  boolean covers(String clientId, byte[] publicKey, String challenge) {
+    if (!isForChallenge()) {
+      return Arrays.equals(message, publicKey);
+    }
+    return challenge != null
+        && clientId.equals(KeyId.of(key))
+        && MessageDigest.isEqual(message, answer(clientId, publicKey, challenge));
+  }
+
+  /** What must be signed to answer a challenge. */
+  static byte[] answer(String clientId, byte[] publicKey, String challenge) {
+    StringBuilder text = new StringBuilder(256 + 4 * publicKey.length);
+    text.append(CHALLENGE).append('"').append(clientId).append("\",[");
+    for (int i = 0; i < publicKey.length; i++) {
+      text.append(i == 0 ? "" : ",").append(publicKey[i] & 0xff);
+    }
+    text.append("],\"").append(challenge).append("\"]");
+    return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** A hash of the algorithm and the key. */
+  Bytes fingerprint() {
+    return Bytes.of(sha256(joined(named(), key)));
+  }
+
+  private byte[] named() {
+    return (algorithm.wireName() + ":").getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static byte[] joined(byte[] first, byte[] second) {
+    byte[] both = Arrays.copyOf(first, first.length + second.length);
+    System.arraycopy(second, 0, both, first.length, second.length);
+    return both;
+  }
+
+  private static String text(Map<String, Json> members, String name) {
+    Json member = members.get(name);
+    if (!member.isText() || member.length() > MAX_TEXT) {
+      throw new IllegalArgumentException(name + " is not a text of at most " + MAX_TEXT);
+    }
+    return member.text();
+  }
+
+  private static byte[] base64(Map<String, Json> members, String name) {
+    return Base64.getDecoder().decode(text(members, name));
+  }
+
+  private static byte[] sha256(byte[] bytes) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package dev.parley.compat.direct;
+
+import dev.parley.protocol.Address;
+
+/**
+ * The events of a session. Texts and names come from the other side: remove control characters
+ * before showing them on a terminal.
+ */
+public sealed interface DirectEvent {
+
+  /** A line of text. It begins with a name that the other side chose, unproven. */
+  record Line(String text) implements DirectEvent {}
+
+  /**
+   * An invalid frame was dropped.
+   *
+   * @param unreported the number of other frames dropped since the last event
+   */
+  record Damaged(String what, int unreported) implements DirectEvent {}
+
+  /** Frames of the other side that didn't arrive. */
+  record Missing(long frames) implements DirectEvent {}
+
+  /** The other side is a Parley: it supports address proofs and the safety code. */
+  record ParleyFound() implements DirectEvent {}
+
+  /** The other side has proven that it holds an address. */
+  record Proven(Address address) implements DirectEvent {}
+
+  /** The other side claimed an address and could not prove it. */
+  record NotProven(Address address) implements DirectEvent {}
+}

@@ -1,0 +1,62 @@
+package dev.parley.compat.direct;
+
+import dev.parley.compat.direct.DirectOptions.Limits;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+
+/** Encrypts and sends frames, with a limit for what the other side hasn't read. */
+final class DirectFrameWriter {
+
+  private final NetSocket socket;
+  private final NaclBox box;
+  private final NonceSequence nonces;
+  private final Limits limits;
+  private long sent;
+  private long queued;
+  private boolean ended;
+
+  DirectFrameWriter(NetSocket socket, NaclBox box, NonceSequence nonces, Limits limits) {
+    this.socket = socket;
+    this.box = box;
+    this.nonces = nonces;
+    this.limits = limits;
+  }
+
+  Future<Void> write(int kind, byte[] text) {
+    if (ended) {
+      return Future.failedFuture(new DirectException("the session has ended"));
+    }
+    if (text.length > DirectSession.MAX_TEXT) {
+      return Future.failedFuture(tooLong(text.length));
+    }
+    if (queued > limits.unread()) {
+      return Future.failedFuture(new DirectException("the other side does not read: not sent"));
+    }
+    byte[] frame = box.frame(nonces.nonce(kind, sent++), text);
+    queued += frame.length;
+    return socket.write(Buffer.buffer(frame)).onComplete(done -> queued -= frame.length);
+  }
+
+  private static DirectException tooLong(int length) {
+    return new DirectException(
+        "that is too long: "
+            + length
+            + " bytes with the name, and a message has at most "
+            + DirectSession.MAX_TEXT);
+  }
+
+  /** Stops sending. */
+  void end() {
+    ended = true;
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  /** Whether the sender should wait (backpressure). */
+  boolean isFull() {
+    return socket.writeQueueFull();
+  }
+}

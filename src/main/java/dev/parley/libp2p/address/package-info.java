@@ -1,0 +1,2 @@
+/** Multiaddresses and IP networks. */
+package dev.parley.libp2p.address;

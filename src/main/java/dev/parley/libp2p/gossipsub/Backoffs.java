@@ -1,0 +1,55 @@
+package dev.parley.libp2p.gossipsub;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.libp2p.keys.PeerId;
+import java.util.Map;
+
+/**
+ * The prune backoffs of a topic: which peers must not be grafted, and until when. They outlast a
+ * connection.
+ */
+final class Backoffs {
+
+  /** Peers could send a backoff of up to 2^64 seconds; more than an hour is cut. */
+  static final long MAX_SECONDS = 3_600;
+
+  /** The oldest is removed beyond this number. */
+  static final int MAX_PEERS = 4_096;
+
+  private final Map<PeerId, Long> until = new BoundedMap<>(MAX_PEERS);
+
+  /** Sets a backoff, unless there is a longer one. */
+  void add(PeerId peer, long now, long millis) {
+    long end = now + Math.max(0, Math.min(millis, MAX_SECONDS * 1_000));
+    until.merge(peer, end, Math::max);
+  }
+
+  /** Converts a peer's unsigned seconds to milliseconds. */
+  static long millis(long unsignedSeconds) {
+    boolean large = Long.compareUnsigned(unsignedSeconds, MAX_SECONDS) > 0;
+    return (large ? MAX_SECONDS : unsignedSeconds) * 1_000;
+  }
+
+  /** Rounds up, since 0 would mean the default. */
+  static long wholeSeconds(long millis) {
+    return (millis + 999) / 1_000 * 1_000;
+  }
+
+  boolean isActive(PeerId peer, long now) {
+    return remaining(peer, now) > 0;
+  }
+
+  /** The remaining time; 0 if there is no backoff. */
+  long remaining(PeerId peer, long now) {
+    Long end = until.get(peer);
+    return end == null ? 0 : Math.max(0, end - now);
+  }
+
+  void expire(long now) {
+    until.values().removeIf(end -> end <= now);
+  }
+
+  int size() {
+    return until.size();
+  }
+}

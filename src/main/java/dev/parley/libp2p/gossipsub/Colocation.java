@@ -1,0 +1,67 @@
+package dev.parley.libp2p.gossipsub;
+
+import dev.parley.libp2p.address.IpNetwork;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * P6: counts peers with the same IP address; for IPv6 with the same /64, since that is what one
+ * customer usually has.
+ */
+final class Colocation {
+
+  private static final int NETWORK_LENGTH = 8;
+
+  private final ScoreOptions options;
+  private final Map<String, Integer> peers = new HashMap<>();
+
+  Colocation(ScoreOptions options) {
+    this.options = options;
+  }
+
+  /** The key of an IP address; null if the text isn't one. */
+  static String group(String host) {
+    if (host == null || !host.contains(":")) {
+      return host;
+    }
+    try {
+      byte[] address = InetAddress.getByName(host).getAddress();
+      return Arrays.toString(Arrays.copyOf(address, NETWORK_LENGTH));
+    } catch (UnknownHostException notAnAddress) {
+      return host;
+    }
+  }
+
+  /** Counts a peer; returns null if its address isn't counted. */
+  String enter(String host) {
+    if (host == null || options.colocationWeight() == 0 || isAllowed(host)) {
+      return null;
+    }
+    String group = group(host);
+    peers.merge(group, 1, Integer::sum);
+    return group;
+  }
+
+  private boolean isAllowed(String host) {
+    IpNetwork ip = IpNetwork.ofIp(host);
+    return ip != null
+        && options.colocationAllowed().stream().anyMatch(network -> network.contains(ip));
+  }
+
+  void leave(String group) {
+    if (group != null) {
+      peers.computeIfPresent(group, (key, count) -> count == 1 ? null : count - 1);
+    }
+  }
+
+  double score(String group) {
+    if (group == null) {
+      return 0;
+    }
+    int surplus = peers.getOrDefault(group, 0) - options.colocationThreshold();
+    return surplus > 0 ? options.colocationWeight() * surplus * surplus : 0;
+  }
+}

@@ -1,0 +1,176 @@
+package dev.parley.libp2p.gossipsub;
+
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.gossipsub.Rpc.Announcement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Lazy push: announces recent messages to peers outside of the mesh (IHAVE), and requests missing
+ * ones (IWANT).
+ */
+final class LazyPush {
+
+  /**
+   * The specification's max_ihave_messages: the most IHAVEs of a peer that are read in a heartbeat.
+   */
+  static final int MAX_ANNOUNCEMENTS = 10;
+
+  private final MeshOptions options;
+  private final double threshold;
+
+  /** The longest time from a promise until it is found broken. */
+  private final long excuseMillis;
+
+  private final MessageCache cache;
+  private final SeenCache seen;
+  private final Scores scores;
+  private final Promises promises;
+  private final PubSubCounters counters;
+  private final Loop loop;
+  private final Consumer<Peer> wake;
+
+  LazyPush(
+      GossipOptions options,
+      MessageCache cache,
+      SeenCache seen,
+      Scores scores,
+      PubSubCounters counters,
+      Loop loop,
+      Consumer<Peer> wake) {
+    this.options = options.mesh();
+    this.threshold = options.scores().thresholds().gossip();
+    this.excuseMillis = options.timing().promise() + options.timing().heartbeat();
+    this.cache = cache;
+    this.seen = seen;
+    this.scores = scores;
+    this.promises = new Promises(options.timing().promise());
+    this.counters = counters;
+    this.loop = loop;
+    this.wake = wake;
+  }
+
+  /** Handles IHAVEs: requests unknown messages, within the limit of a heartbeat. */
+  void announced(Peer peer, List<Announcement> announcements) {
+    if (announcements.isEmpty()) {
+      return;
+    }
+    if (isDistrusted(peer) || ++peer.announcements > MAX_ANNOUNCEMENTS) {
+      counters.refused++;
+      return;
+    }
+    LongSet chosen = new LongSet();
+    List<MessageId> missing = new ArrayList<>();
+    for (Announcement announcement : announcements) {
+      if (!announcement.topic().isSubscribed()) {
+        continue;
+      }
+      for (MessageId id : announcement.ids()) {
+        if (!seen.contains(id.hash()) && chosen.add(id.hash())) {
+          missing.add(id);
+        }
+      }
+    }
+    ask(peer, missing);
+  }
+
+  private void ask(Peer peer, List<MessageId> missing) {
+    int room = loop.now() < peer.askedAgainAt ? 0 : RpcReader.MAX_IDS - peer.asked;
+    List<MessageId> wanted = RandomChoice.some(missing, room, loop.random());
+    if (wanted.isEmpty()) {
+      return;
+    }
+    peer.asked += wanted.size();
+    promises.add(peer, wanted.get(loop.random().nextInt(wanted.size())), loop.now());
+    peer.outbox.want(wanted);
+    wake.accept(peer);
+  }
+
+  /** Handles an IWANT. */
+  void wanted(Peer peer, List<MessageId> ids) {
+    if (ids.isEmpty()) {
+      return;
+    }
+    if (isDistrusted(peer)) {
+      counters.refused++;
+      return;
+    }
+    for (MessageId id : ids) {
+      EncodedMessage message = cache.take(id, peer);
+      if (message != null) {
+        peer.outbox.forward(message, loop.now());
+      }
+    }
+    wake.accept(peer);
+  }
+
+  private boolean isDistrusted(Peer peer) {
+    return scores.score(peer.stats) < threshold;
+  }
+
+  /** A message has arrived: fulfils the promises of its announcers. */
+  void arrived(MessageId id) {
+    promises.fulfilled(id);
+  }
+
+  /** Lowers the scores of peers that announced messages and didn't deliver them. */
+  void expirePromises() {
+    promises.expire(
+        loop.now(),
+        peer -> {
+          if (peer.excusedAt < loop.now() - excuseMillis) {
+            counters.brokenPromises++;
+            scores.penalize(peer.stats, 1);
+          }
+        });
+  }
+
+  /** Announces the latest messages of a topic to some peers outside of the mesh. */
+  void announce(JoinedTopic topic, List<MessageId> ids, Set<Peer> except) {
+    if (ids.isEmpty()) {
+      return;
+    }
+    List<Peer> candidates = new ArrayList<>();
+    for (Peer peer : topic.subscribers()) {
+      if (peer.protocol.hasMesh()
+          && !peer.direct
+          && !except.contains(peer)
+          && !isDistrusted(peer)) {
+        candidates.add(peer);
+      }
+    }
+    int count = Math.max(options.lazy(), (int) (options.gossipFactor() * candidates.size()));
+    for (Peer peer : RandomChoice.some(candidates, count, loop.random())) {
+      announce(topic, ids, peer);
+    }
+  }
+
+  /** Announces to mesh peers the messages that were not forwarded to them. */
+  void announceWithheld(JoinedTopic topic) {
+    topic
+        .mesh()
+        .takeWithheld()
+        .forEach(
+            (peer, ids) ->
+                announce(topic, ids.stream().filter(id -> cache.has(id, peer)).toList(), peer));
+  }
+
+  private void announce(JoinedTopic topic, List<MessageId> latest, Peer peer) {
+    int room = peer.outbox.roomForAnnouncements();
+    List<MessageId> ids =
+        peer.outbox.refusesLong()
+            ? latest.stream().filter(id -> cache.has(id, peer)).toList()
+            : latest;
+    if (room <= 0 || ids.isEmpty()) {
+      return;
+    }
+    List<MessageId> told =
+        ids.size() <= room
+            ? ids
+            : List.copyOf(RandomChoice.some(new ArrayList<>(ids), room, loop.random()));
+    peer.outbox.announce(topic, told);
+    wake.accept(peer);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.parley.libp2p.gossipsub;
+
+import dev.parley.libp2p.keys.PeerId;
+import java.util.Arrays;
+
+/** The counters behind a peer's score; kept for some time after it has disconnected. */
+final class PeerStats {
+
+  static final long NOT_SILENT = Long.MIN_VALUE;
+
+  private static final TopicCounters[] NONE = {};
+
+  final PeerId peer;
+  String address;
+  boolean connected;
+  long disconnectedAt;
+  double behaviour;
+  double slowness;
+
+  /** Since when requests of {@link MeshCheck} are unanswered. */
+  long silentSince = NOT_SILENT;
+
+  /** The cached score, with the state for which it was computed. */
+  double score;
+
+  double scoreWithoutColocation;
+  long scoredIn = -1;
+
+  /** By the index of the topic; null if nothing was counted. */
+  TopicCounters[] topics = NONE;
+
+  PeerStats(PeerId peer) {
+    this.peer = peer;
+  }
+
+  TopicCounters in(JoinedTopic topic) {
+    if (topic.index() >= topics.length) {
+      topics = Arrays.copyOf(topics, topic.index() + 1);
+    }
+    TopicCounters counters = topics[topic.index()];
+    if (counters == null) {
+      counters = new TopicCounters();
+      topics[topic.index()] = counters;
+    }
+    return counters;
+  }
+}

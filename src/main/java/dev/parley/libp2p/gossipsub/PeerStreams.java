@@ -1,0 +1,289 @@
+package dev.parley.libp2p.gossipsub;
+
+import dev.parley.base.Backoff;
+import dev.parley.base.Malformed;
+import dev.parley.base.netty.Buffers;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.FramedStream.Prefix;
+import dev.parley.libp2p.request.MessageBudget;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.vertx.core.buffer.Buffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one-way streams with a peer: one outbound stream, and an inbound one on each connection. A
+ * lost outbound stream is reopened with exponential backoff.
+ *
+ * <p>All inbound streams are read: after a simultaneous dial there are two connections, and
+ * rust-libp2p uses both.
+ */
+final class PeerStreams implements PeerLink {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerStreams.class);
+
+  private static final Backoff BACKOFF = new Backoff(1_000, 32_000);
+
+  /** After this many failures in a row, the next attempt waits for a new identify message. */
+  private static final int MAX_FAILURES = 6;
+
+  /** A peer that half-closes the stream within this time only says that it won't write on it. */
+  private static final long HALF_CLOSE_MILLIS = 1_000;
+
+  /** The stream is reopened this many times even after an early half-close. */
+  private static final int MAX_EARLY_ENDS = 3;
+
+  /** After this time a lost stream doesn't count as a failure. */
+  private static final long SUCCESS_MILLIS = 30_000;
+
+  private final Host host;
+  private final GossipRouter router;
+  private final int maxRpcSize;
+  private final MessageBudget partialRpcs;
+  private final PeerId id;
+  private final Peer peer;
+  private final Map<Connection, FramedStream> inbound = new LinkedHashMap<>();
+  private Stream outbound;
+  private Loop.Timer retry;
+
+  /** The connection on which the peer has accepted a stream before. */
+  private Connection spokenOn;
+
+  private long openedAt;
+  private int failures;
+  private int earlyEnds;
+  private boolean heard;
+  private boolean opening;
+  private boolean paused;
+  private boolean closed;
+
+  PeerStreams(
+      Host host,
+      GossipRouter router,
+      int maxRpcSize,
+      MessageBudget partialRpcs,
+      Connection connection) {
+    this.host = host;
+    this.router = router;
+    this.maxRpcSize = maxRpcSize;
+    this.partialRpcs = partialRpcs;
+    this.id = connection.remotePeer();
+    this.peer =
+        router.connected(id, connection.remoteAddress().host(), connection.isInitiator(), this);
+  }
+
+  /** Identify has reported pubsub for this peer. */
+  void identified() {
+    failures = 0;
+    open();
+  }
+
+  /** Opens the outbound stream, unless it exists. */
+  void open() {
+    Connection connection = host.connection(id);
+    if (outbound != null || opening || closed || connection == null) {
+      return;
+    }
+    opening = true;
+    connection
+        .open(Protocol.IDS)
+        .onComplete(
+            opened -> {
+              opening = false;
+              if (opened.succeeded()) {
+                opened(opened.result());
+              } else {
+                failed(connection, opened.cause());
+              }
+            });
+  }
+
+  private void opened(Stream stream) {
+    if (closed) {
+      stream.reset();
+      return;
+    }
+    outbound = stream;
+    spokenOn = stream.connection();
+    openedAt = host.loop().now();
+    stream.exceptionHandler(failure -> LOG.debug("the stream to {} failed", id, failure));
+    stream.closeHandler(cause -> lost(stream));
+    stream.drainHandler(drained -> router.drained(peer));
+    // The other side doesn't write on this stream.
+    stream.handler(ignored -> {});
+    stream.endHandler(end -> ended(stream));
+    router.opened(peer, Protocol.of(stream.protocol()));
+  }
+
+  /**
+   * The peer has half-closed the outbound stream. Most implementations do so when they stop reading
+   * it, so later messages would be lost: the stream is reopened. Some half-close every stream at
+   * once and go on reading; they are recognised by doing so repeatedly.
+   */
+  private void ended(Stream stream) {
+    if (outbound != stream) {
+      return;
+    }
+    boolean early = host.loop().now() - openedAt < HALF_CLOSE_MILLIS;
+    if (!early || ++earlyEnds <= MAX_EARLY_ENDS) {
+      replace();
+      stream.end();
+    }
+  }
+
+  private void lost(Stream stream) {
+    if (outbound == stream) {
+      replace();
+    }
+  }
+
+  private void replace() {
+    outbound = null;
+    router.interrupted(peer);
+    if (host.loop().now() - openedAt > SUCCESS_MILLIS) {
+      failures = 0;
+    }
+    retry();
+  }
+
+  private void failed(Connection connection, Throwable cause) {
+    LOG.debug("no stream to {}: {}", id, cause.getMessage());
+    boolean unsupported = cause instanceof Libp2pException e && e.reason() == Reason.UNSUPPORTED;
+    if (!unsupported) {
+      retry();
+    } else if (connection == spokenOn) {
+      // It has given up on this connection, as rust-libp2p does after five streams.
+      LOG.info("{} takes no more gossip on this connection: connecting again", id);
+      reconnect();
+    }
+  }
+
+  /** Replaces the connection; false if only the peer can dial. */
+  boolean reconnect() {
+    Connection connection = host.connection(id);
+    if (connection == null || host.addressBook().addresses(id).isEmpty()) {
+      return false;
+    }
+    connection
+        .close("it takes no more gossip")
+        .eventually(() -> host.connect(id))
+        .onFailure(failure -> LOG.debug("{} cannot be dialled: {}", id, failure.getMessage()));
+    return true;
+  }
+
+  private void retry() {
+    if (closed || ++failures > MAX_FAILURES) {
+      return;
+    }
+    retry = host.loop().schedule(BACKOFF.delay(failures - 1), this::open);
+  }
+
+  /** Accepts an inbound stream; it replaces the last one of the same connection. */
+  void accept(Stream stream) {
+    Connection connection = stream.connection();
+    FramedStream framed = new FramedStream(stream, Prefix.VARINT, maxRpcSize).within(partialRpcs);
+    FramedStream last = inbound.put(connection, framed);
+    if (last != null) {
+      last.stream().reset();
+    }
+    framed.failureHandler(failure -> unreadable(framed, failure));
+    // No reset: after a few of them, an honest peer would not open its stream again.
+    framed.dropHandler(() -> router.rpcDropped(peer));
+    framed.skipLonger(GossipLimits.LARGEST_RPC, length -> router.tooLong(peer, length));
+    stream.exceptionHandler(failure -> LOG.debug("the stream from {} failed", id, failure));
+    stream.closeHandler(
+        cause -> {
+          inbound.remove(connection, framed);
+          framed.reset();
+        });
+    if (paused) {
+      framed.pause();
+    }
+    router.onInboundProtocol(peer, Protocol.of(stream.protocol()));
+    if (heard) {
+      router.onStreamReopened(peer);
+    }
+    heard = true;
+    framed.handler(rpc -> received(framed, rpc));
+    open();
+  }
+
+  private void received(FramedStream from, Buffer rpc) {
+    // Messages of a replaced or refused stream are ignored.
+    if (isRead(from)) {
+      router.received(peer, bytes(rpc));
+    }
+  }
+
+  private boolean isRead(FramedStream stream) {
+    return !closed && inbound.get(stream.stream().connection()) == stream;
+  }
+
+  /** The backing array if it isn't shared, otherwise a copy. */
+  private static byte[] bytes(Buffer rpc) {
+    ByteBuf content = Buffers.unwrap(rpc);
+    boolean whole =
+        content.hasArray()
+            && content.arrayOffset() == 0
+            && content.readableBytes() == content.array().length;
+    return whole ? content.array() : ByteBufUtil.getBytes(content);
+  }
+
+  private void unreadable(FramedStream from, Throwable failure) {
+    if (isRead(from)) {
+      inbound.remove(from.stream().connection());
+      router.malformed(peer, new Malformed(failure.getMessage()));
+    }
+  }
+
+  @Override
+  public boolean isFull() {
+    return outbound == null || outbound.writeQueueFull();
+  }
+
+  @Override
+  public void write(ByteBuf frames) {
+    outbound.write(Buffers.wrap(frames));
+  }
+
+  @Override
+  public void pause(boolean pause) {
+    paused = pause;
+    // A copy, since resuming delivers at once and may change the map.
+    List.copyOf(inbound.values()).forEach(pause ? FramedStream::pause : FramedStream::resume);
+  }
+
+  @Override
+  public void refuse() {
+    List<FramedStream> refused = List.copyOf(inbound.values());
+    inbound.clear();
+    refused.forEach(stream -> stream.stream().reset());
+  }
+
+  /** Closes all streams: the peer has disconnected, or pubsub was closed. */
+  void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    router.disconnected(peer);
+    if (retry != null) {
+      retry.cancel();
+    }
+    refuse();
+    if (outbound != null) {
+      outbound.end();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package dev.parley.libp2p.peers;
+
+import dev.parley.base.Backoff;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.address.Multiaddr;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Dials one peer that should stay connected, and knows when the next dial is due. The wait counts
+ * from the start of the last dial. For the loop only.
+ */
+public final class Redialer {
+
+  /** How long the TCP addresses are tried alone. A firewall may let them hang until the timeout. */
+  private static final long WEB_SOCKET_DELAY_MILLIS = 500;
+
+  private static final long NOT_WAITING = Long.MIN_VALUE;
+
+  private final Host host;
+  private long waitingSince = NOT_WAITING;
+  private double jitter;
+  private boolean dialling;
+  private int failures;
+
+  public Redialer(Host host) {
+    this.host = host;
+  }
+
+  /** When the next dial is due on the loop's clock; never while one is running. */
+  public long dueAt(Backoff backoff, int retries) {
+    if (dialling) {
+      return Long.MAX_VALUE;
+    }
+    return waitingSince == NOT_WAITING
+        ? NOT_WAITING
+        : waitingSince + backoff.jittered(retries, jitter);
+  }
+
+  public void waitFromNow() {
+    waitingSince = host.loop().now();
+    jitter = host.loop().random().nextDouble();
+  }
+
+  public void stopWaiting() {
+    waitingSince = NOT_WAITING;
+  }
+
+  /** Failed dials in a row. */
+  public int failures() {
+    return failures;
+  }
+
+  /** Forgets the failures, because there is a connection. */
+  public void connected() {
+    failures = 0;
+  }
+
+  /** Dials the addresses of the peer. The host makes one connection of them. */
+  public Future<Connection> dial(Collection<Multiaddr> addresses) {
+    dialling = true;
+    waitFromNow();
+    return connect(addresses)
+        .andThen(
+            done -> {
+              dialling = false;
+              failures = done.succeeded() ? 0 : failures + 1;
+            });
+  }
+
+  /** TCP goes first, since it costs less and needs no proxy on the way. */
+  private Future<Connection> connect(Collection<Multiaddr> addresses) {
+    List<Multiaddr> tcp = addresses.stream().filter(one -> !one.isWebSocket()).toList();
+    List<Multiaddr> webSocket = addresses.stream().filter(Multiaddr::isWebSocket).toList();
+    if (tcp.isEmpty() || webSocket.isEmpty()) {
+      return connectAny(addresses);
+    }
+    Loop.Timer late = host.loop().schedule(WEB_SOCKET_DELAY_MILLIS, () -> connectAny(webSocket));
+    return connectAny(tcp)
+        .onComplete(done -> late.cancel())
+        .recover(
+            first ->
+                connectAny(webSocket).recover(second -> Future.failedFuture(both(first, second))));
+  }
+
+  private Future<Connection> connectAny(Collection<Multiaddr> addresses) {
+    List<Future<Connection>> dials = addresses.stream().map(host::connect).toList();
+    return Future.any(dials).transform(done -> mostTelling(dials));
+  }
+
+  private static Future<Connection> mostTelling(List<Future<Connection>> dials) {
+    return dials.stream()
+        .filter(Future::succeeded)
+        .findFirst()
+        .or(() -> dials.stream().filter(dial -> isConclusive(dial.cause())).findFirst())
+        .orElse(dials.get(0));
+  }
+
+  private static Throwable both(Throwable tcp, Throwable webSocket) {
+    if (isConclusive(tcp)) {
+      return tcp;
+    }
+    if (isConclusive(webSocket) || Objects.equals(tcp.getMessage(), webSocket.getMessage())) {
+      return webSocket;
+    }
+    String message = webSocket.getMessage() + "; and before that: " + tcp.getMessage();
+    return new Libp2pException(Reason.UNREACHABLE, message);
+  }
+
+  /** Whether the dial was denied or has reached another peer, which says more than silence. */
+  private static boolean isConclusive(Throwable failure) {
+    return failure instanceof Libp2pException known
+        && (known.reason() == Reason.DENIED || known.answered() != null);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.parley.libp2p.pubsub;
+
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Publish and subscribe by topics. Only for the loop's thread. */
+public interface PubSub {
+
+  /**
+   * Joins a topic.
+   *
+   * @throws IllegalStateException if it is joined already, or pubsub is closed
+   */
+  Topic join(String topic, TopicOptions options);
+
+  /** Joins a topic with default options. */
+  default Topic join(String topic) {
+    return join(topic, TopicOptions.DEFAULT);
+  }
+
+  /** The topics that are joined, in the order of joining. */
+  List<Topic> topics();
+
+  /** The scores of all peers, the worst first. */
+  List<PeerScore> scores();
+
+  PubSubStats stats();
+
+  /** Leaves all topics and closes the streams. */
+  Future<Void> close();
+}

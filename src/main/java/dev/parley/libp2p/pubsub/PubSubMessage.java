@@ -1,0 +1,27 @@
+package dev.parley.libp2p.pubsub;
+
+import dev.parley.libp2p.keys.PeerId;
+import io.vertx.core.buffer.Buffer;
+
+/** An immutable message of a topic. */
+public interface PubSubMessage {
+
+  String topic();
+
+  /** What was published, for reading only. */
+  Buffer data();
+
+  int dataLength();
+
+  /** The publisher, proven by the signature; null if messages are not signed. */
+  PeerId from();
+
+  /** The publisher's sequence number, 8 bytes; empty if messages are not signed. */
+  byte[] sequence();
+
+  /** The peer that sent it to this host; the host itself for its own messages. */
+  PeerId receivedFrom();
+
+  /** The message id, by which duplicates are found; empty inside the function that computes it. */
+  byte[] id();
+}

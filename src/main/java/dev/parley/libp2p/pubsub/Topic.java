@@ -1,0 +1,48 @@
+package dev.parley.libp2p.pubsub;
+
+import dev.parley.libp2p.keys.PeerId;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** A topic that this host has joined. Only for the loop's thread; handlers run on it too. */
+public interface Topic {
+
+  String name();
+
+  /**
+   * Publishes to the peers of the topic.
+   *
+   * @return the number of peers that it is sent to, which may be 0; fails if it is too long, was
+   *     published already, or the topic was left
+   */
+  Future<Integer> publish(Buffer data);
+
+  /** Sets the handler of valid messages from others. */
+  Topic handler(Handler<PubSubMessage> handler);
+
+  /**
+   * Sets the validator: it decides which messages of others are delivered and forwarded. A failed
+   * future counts as {@link Validation#IGNORE}. The number of pending validations is limited;
+   * backpressure stops peers that send more.
+   */
+  Topic validator(Function<PubSubMessage, Future<Validation>> validator);
+
+  /**
+   * For a validator: names the peers to which the publisher has sent a message too. Of those in the
+   * mesh, the host forwards it to two, and announces it to the others at the next heartbeat.
+   */
+  void alreadySent(PubSubMessage message, Predicate<PeerId> to);
+
+  /** The known subscribers. */
+  List<PeerId> peers();
+
+  /** The peers in the mesh. */
+  List<PeerId> meshPeers();
+
+  /** Leaves the topic; nothing is delivered afterwards. */
+  void leave();
+}

@@ -1,2 +1,0 @@
-/** What the Demos servers and their mail send each other over the event bus. */
-package dev.parley.neighbours.demos.bus;

@@ -1,9 +1,0 @@
-package dev.parley.neighbours.demos.client;
-
-/** The result of sending a message. */
-public enum SendResult {
-  /** The server has accepted it for delivery. */
-  FORWARDED,
-  /** The recipient is offline; the server has queued it. */
-  QUEUED
-}

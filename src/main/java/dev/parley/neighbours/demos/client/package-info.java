@@ -1,5 +1,0 @@
-/**
- * Clients of the two Demos messaging servers: signaling, with chosen names, and L2PS, with keys as
- * addresses. They reconnect automatically, and limit the memory that a server can fill.
- */
-package dev.parley.neighbours.demos.client;

@@ -1,8 +1,0 @@
-/**
- * Stores the messages of the Demos servers until clients fetch them, with a signed audit log. It
- * has a database of its own, which {@link dev.parley.node.store} opens, checks and repairs.
- *
- * <p>In the code, such a message is a <b>letter</b>, and a <b>realm</b> is a namespace of user
- * names.
- */
-package dev.parley.neighbours.demos.mail;

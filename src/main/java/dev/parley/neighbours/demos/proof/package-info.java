@@ -1,5 +1,0 @@
-/**
- * The signatures and the message encryption of the Demos messaging clients (specification A.4, B.10
- * and C.1). Post-quantum algorithms are slow, so don't call them on event loops.
- */
-package dev.parley.neighbours.demos.proof;

@@ -1,2 +1,0 @@
-/** The L2PS messaging server: letters between Ed25519 keys of one network (specification B). */
-package dev.parley.neighbours.demos.server.l2ps;

@@ -1,5 +1,0 @@
-/**
- * The Demos signaling server: clients register ids, find each other's keys and exchange messages,
- * which are queued for offline recipients.
- */
-package dev.parley.neighbours.demos.server.signaling;

@@ -1,0 +1,62 @@
+package dev.parley.node.config;
+
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.node.bus.Warning;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * The options of optional servers that start and stop with a node, and that the node knows nothing
+ * else about. A program passes them to {@link NodeOptions#withExtensions}; from settings, an {@link
+ * ExtensionProvider} creates them. Immutable.
+ */
+public interface Extension {
+
+  /** How many clients may be connected at once. */
+  int connections();
+
+  /** A copy in which {@code fewer} has lowered each limit of connections. */
+  Extension withConnections(IntUnaryOperator fewer);
+
+  /** The heap that the clients may take, in bytes. */
+  long heapBytes();
+
+  /** The files needed besides client connections, if the process may open {@code limit} files. */
+  long reservedFiles(long limit);
+
+  /**
+   * Creates the servers, without starting them.
+   *
+   * @param key the node's key
+   * @param meters the node's metrics
+   */
+  Servers create(Vertx vertx, NodeOptions options, PrivateKey key, MeterRegistry meters);
+
+  /** The servers of an extension in one node. */
+  interface Servers {
+
+    /** Starts them, after the store and before the HTTP server. */
+    Future<Void> open();
+
+    /** Where each listens, by the name of its role. */
+    Map<String, Listener> listeners();
+
+    /** Problems that the node reports with its own. Does not block. */
+    List<Warning> warnings();
+
+    /** Stops them. It is also called if {@link #open} has failed. */
+    Future<Void> close();
+  }
+
+  /** The address that a server listens on. */
+  record Listener(String scheme, String host, int port) {
+
+    public String url() {
+      return scheme + "://" + HostPort.inUrl(host) + ":" + port;
+    }
+  }
+}

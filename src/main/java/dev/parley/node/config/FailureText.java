@@ -1,0 +1,100 @@
+package dev.parley.node.config;
+
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+
+/**
+ * Describes an exception for an operator. The messages of Java are often just the name of a file,
+ * or missing.
+ */
+public final class FailureText {
+
+  /** Enough for the 256 MiB that scrypt takes to unlock a key file, with any collector. */
+  private static final long SUGGESTED_HEAP_MIB = 512;
+
+  private FailureText() {}
+
+  public static String of(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (String.valueOf(cause.getMessage()).contains("Too many open files")) {
+        return "too many files are open: raise the limit (ulimit -n, or LimitNOFILE with systemd)";
+      }
+    }
+    if (failure instanceof FileSystemException file) {
+      return ofFile(file);
+    }
+    if (failure instanceof CharacterCodingException) {
+      return "it is not UTF-8";
+    }
+    if (failure instanceof UnknownHostException || failure instanceof UnresolvedAddressException) {
+      return "there is no such host: " + failure.getMessage();
+    }
+    if (failure instanceof Error error) {
+      return ofError(error);
+    }
+    return failure.getMessage() == null ? unexpected(failure) : ofSocket(failure.getMessage());
+  }
+
+  /**
+   * Removes the system call and the error number that Netty adds, and explains the system's text.
+   */
+  private static String ofSocket(String message) {
+    return message
+        .replaceFirst("\\S+ failed with error\\(-?\\d+\\): ", "")
+        .replace("Address already in use", "the port is in use, perhaps by another node")
+        .replace("Cannot assign requested address", "this machine does not have this address")
+        .replace("Address family not supported by protocol", "this machine has no IPv6")
+        .replaceFirst("Failed to resolve '([^']*)'.*", "there is no such host: $1");
+  }
+
+  private static String ofFile(FileSystemException failure) {
+    if (failure instanceof NoSuchFileException) {
+      return "there is no such file";
+    }
+    if (failure instanceof FileAlreadyExistsException) {
+      return "it is not a directory";
+    }
+    if (failure instanceof AccessDeniedException) {
+      return "permission denied";
+    }
+    return failure.getReason() == null ? failure.getMessage() : failure.getReason();
+  }
+
+  /** Suggests twice the present heap, and at least what the unlocking of a key file needs. */
+  private static String heapTooSmall() {
+    long heapMib = Runtime.getRuntime().maxMemory() >> 20;
+    long suggested = Math.max(SUGGESTED_HEAP_MIB, 2 * heapMib);
+    return "the Java heap is too small: raise it, for instance with -Xmx" + suggested + "m";
+  }
+
+  private static String ofError(Error error) {
+    String message = String.valueOf(error.getMessage());
+    if (error instanceof OutOfMemoryError) {
+      if (message.contains("native thread")) {
+        return "the system permits no more threads: raise the limit of processes (ulimit -u, or"
+            + " TasksMax with systemd) or of memory (ulimit -v)";
+      }
+      return message.contains("direct buffer")
+          ? "the memory outside of the Java heap is used up: raise -XX:MaxDirectMemorySize"
+          : heapTooSmall();
+    }
+    if (error instanceof StackOverflowError) {
+      return "the stack of a thread is too small: start Java without -Xss";
+    }
+    if (error instanceof LinkageError) {
+      return "a part of the program cannot be loaded, perhaps because the jar is damaged or was"
+          + " replaced: "
+          + message;
+    }
+    return unexpected(error);
+  }
+
+  private static String unexpected(Throwable failure) {
+    return "this is a bug, please report it: " + failure;
+  }
+}

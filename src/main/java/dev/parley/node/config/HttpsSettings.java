@@ -1,0 +1,160 @@
+package dev.parley.node.config;
+
+import dev.parley.node.CannotStart;
+import dev.parley.node.InvalidSetting;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.tls.HttpsOptions;
+import dev.parley.node.push.PushOptions;
+import io.netty.util.NetUtil;
+import java.net.IDN;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Reads {@code domain} and the table {@code [https]}, and sets what follows from the domain. */
+public final class HttpsSettings {
+
+  static final String DOMAIN_RULE =
+      "must be a name such as chat.example.org, or an IP address; without https:// and a port";
+
+  private static final int NAME_LENGTH = 253;
+  private static final Pattern NAME =
+      Pattern.compile("([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)*[a-z]([a-z0-9-]*[a-z0-9])?");
+  private static final Pattern EMAIL = Pattern.compile("[^\\s@:,]+@[^\\s@:,]+");
+
+  private HttpsSettings() {}
+
+  static HttpsOptions read(Settings settings) {
+    HttpsOptions defaults = HttpsOptions.OFF;
+    String text = settings.text("domain", "").strip();
+    String domain = text.isEmpty() ? null : domain(text);
+    if (!text.isEmpty() && domain == null) {
+      throw settings.wrong("domain", DOMAIN_RULE);
+    }
+    String host = settings.text("https.host", defaults.host());
+    if (host.isBlank()) {
+      throw settings.wrong("https.host", "must be a host name or an IP address");
+    }
+    int port = settings.integer("https.port", defaults.port(), 0, 65_535);
+    int redirectPort = settings.integer("https.redirect_port", defaults.redirectPort(), 0, 65_535);
+    if (redirectPort != 0 && redirectPort == port) {
+      throw settings.wrong("https.redirect_port", "must differ from https.port; 0 turns it off");
+    }
+    Path certificate = file(settings, "https.certificate");
+    Path key = file(settings, "https.key");
+    if (certificate == null != (key == null)) {
+      throw key == null
+          ? settings.wrong("https.certificate", "needs https.key too")
+          : settings.wrong("https.key", "needs https.certificate too");
+    }
+    if (certificate != null && domain == null) {
+      throw settings.wrong("https.certificate", "needs domain too: the name in the certificate");
+    }
+    String email = settings.text("https.email", defaults.email());
+    if (!email.isEmpty() && !EMAIL.matcher(email).matches()) {
+      throw settings.wrong("https.email", "must be an address such as you@example.org");
+    }
+    return new HttpsOptions(
+        domain,
+        host,
+        port,
+        redirectPort,
+        certificate,
+        key,
+        acmeUrl(settings, defaults.acmeUrl()),
+        file(settings, "https.acme_root"),
+        email);
+  }
+
+  /** A name or an IP address as browsers write it; null if the text is neither. */
+  static String domain(String text) {
+    InetAddress address = NetUtil.createInetAddressFromIpAddressString(text);
+    if (address != null) {
+      return address.isAnyLocalAddress() ? null : NetUtil.toAddressString(address);
+    }
+    try {
+      String name = IDN.toASCII(text).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+      return name.length() <= NAME_LENGTH && NAME.matcher(name).matches() ? name : null;
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** The options with the URL and the contact for push services, unless they are set. */
+  public static NodeOptions followDomain(NodeOptions options) {
+    HttpsOptions https = options.http().https();
+    if (!https.isOn()) {
+      return options;
+    }
+    requireNoConflict(options.http());
+    NodeOptions result = options;
+    // With port 0 the URL is known only when the node listens.
+    if (options.membership().url() == null && https.port() != 0) {
+      result = result.withUrl(https.url(https.port()));
+    }
+    PushOptions push = options.http().push();
+    if (push.contact().isEmpty()) {
+      String contact = "https://" + HostPort.inUrl(https.domain());
+      result = result.withHttp(options.http().withPush(push.withServices(push.hosts(), contact)));
+    }
+    return result;
+  }
+
+  private static void requireNoConflict(HttpOptions http) {
+    if (http.trustForwardedFor()) {
+      throw new InvalidSetting(
+          "domain cannot be combined with http.trust_forwarded_for: clients reach the node"
+              + " directly, and could forge their address. Behind a proxy, set http.url and no"
+              + " domain; without one, turn http.trust_forwarded_for off");
+    }
+    int port = http.https().port();
+    boolean isMetrics = http.operations() != null && http.operations().port() == port;
+    if (port != 0 && (isMetrics || http.listens() && http.port() == port)) {
+      throw new InvalidSetting(
+          "https.port and %s are both %d: each needs a port of its own"
+              .formatted(isMetrics ? "http.metrics_listen" : "http.port", port));
+    }
+  }
+
+  /** Says why the port cannot be opened, and what to do. */
+  public static CannotStart cannotListen(HttpsOptions https, Throwable failure) {
+    String reason = FailureText.of(failure);
+    if (reason.contains("Permission denied")) {
+      reason =
+          "this user may not open that port. Run the node as the service parley, which may; or"
+              + " allow it with `sudo sysctl net.ipv4.ip_unprivileged_port_start=80`; or set"
+              + " https.port = 8443, forward port 443 to it, and set http.url";
+    } else if (String.valueOf(failure.getMessage()).contains("Address already in use")) {
+      reason =
+          ("another program uses the port; `sudo ss -ltnp sport = %d` names it. Stop that program."
+                  + " Or, if it is a web server that must stay, let it forward to this node, and"
+                  + " set http.url and http.trust_forwarded_for in place of domain: see"
+                  + " \"Behind a web server\" in the documentation")
+              .formatted(https.port());
+    }
+    return new CannotStart(
+        CannotStart.Reason.PORT_UNAVAILABLE,
+        "cannot listen for HTTPS on %s:%d: %s"
+            .formatted(HostPort.inUrl(https.host()), https.port(), reason),
+        failure);
+  }
+
+  private static Path file(Settings settings, String name) {
+    return settings.text(name, "").isEmpty() ? null : settings.path(name, null);
+  }
+
+  private static URI acmeUrl(Settings settings, URI otherwise) {
+    try {
+      URI url = new URI(settings.text("https.acme_url", otherwise.toString()));
+      if ("https".equals(url.getScheme()) && url.getHost() != null) {
+        return url;
+      }
+    } catch (URISyntaxException e) {
+      // Reported below.
+    }
+    throw settings.wrong("https.acme_url", "must be an address that begins with https://");
+  }
+}

@@ -1,0 +1,68 @@
+package dev.parley.node.config;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file in the data directory that tells commands where the node answers since its last start.
+ * Methods block on the disk.
+ */
+public final class UrlFile {
+
+  private static final Logger LOG = LoggerFactory.getLogger(UrlFile.class);
+
+  private static final String NAME = "url";
+  private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
+
+  private UrlFile() {}
+
+  /** The URL at which this machine reaches a listener. A browser cannot open a wildcard address. */
+  public static String localUrl(String host, int port) {
+    return "http://" + (isWildcard(host) ? "127.0.0.1" : HostPort.inUrl(host)) + ":" + port;
+  }
+
+  static boolean isWildcard(String host) {
+    return WILDCARDS.contains(host);
+  }
+
+  /** A failure is only logged: a node with a full disk must still start. */
+  public static void write(Path data, String url) {
+    if (!Files.isDirectory(data)) {
+      return;
+    }
+    try {
+      Files.writeString(data.resolve(NAME), url + "\n");
+    } catch (IOException e) {
+      LOG.warn(
+          "cannot write {}, so parley doctor needs --node: {}",
+          data.resolve(NAME),
+          FailureText.of(e));
+    }
+  }
+
+  /** Explains why {@link #read} has found nothing. */
+  public static String whyUnknown(Path data) {
+    return Files.isDirectory(data) && Files.notExists(data.resolve(NAME))
+        ? ("the node of %s has not saved its address. Probably it is not running, or is still"
+                + " starting: see its log")
+            .formatted(data)
+        : "cannot read the node's address from " + data + ": name it with --node";
+  }
+
+  /** The node's URL; empty if the file is missing or damaged. */
+  public static Optional<URI> read(Path data) {
+    try {
+      return Optional.of(new URI(Files.readString(data.resolve(NAME)).strip()))
+          .filter(url -> url.getHost() != null);
+    } catch (IOException | URISyntaxException e) {
+      return Optional.empty();
+    }
+  }
+}

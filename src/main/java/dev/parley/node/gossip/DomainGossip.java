@@ -1,0 +1,32 @@
+package dev.parley.node.gossip;
+
+import dev.parley.protocol.records.Domain;
+
+/**
+ * How the records of a domain travel in gossip.
+ *
+ * @param topic where they are published
+ * @param variant the name of a message with one record
+ * @param batchVariant the name of a message with several; null if they are sent one by one
+ */
+record DomainGossip(String topic, String variant, String batchVariant) {
+
+  /**
+   * Give a new domain a topic of its own. Older nodes do not pass its records on, so in a shared
+   * mesh they would block the way, and look like peers that have stopped answering.
+   */
+  static DomainGossip of(Domain domain) {
+    String commands = RecordGossip.COMMANDS;
+    return switch (domain) {
+      case MESSAGES -> new DomainGossip(commands, "PutMessage", "PutMessageBatch");
+      case MEMBERS -> new DomainGossip(commands, "MembershipOp", "MembershipOpBatch");
+      case IDENTITY -> new DomainGossip(commands, "PutIdentity", null);
+      case READS -> new DomainGossip(commands, "ReadProgress", null);
+      case FILES -> new DomainGossip(RecordGossip.FILES, "PutFile", "PutFileBatch");
+    };
+  }
+
+  boolean hasBatches() {
+    return batchVariant != null;
+  }
+}

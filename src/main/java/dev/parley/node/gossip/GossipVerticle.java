@@ -1,0 +1,82 @@
+package dev.parley.node.gossip;
+
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.gossipsub.GossipOptions;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Committed;
+import dev.parley.node.bus.events.EventQuery;
+import dev.parley.node.bus.events.SignalClient;
+import dev.parley.node.bus.network.MeshQuery;
+import dev.parley.node.replication.HostVerticle;
+import dev.parley.node.replication.verification.RecordVerifier;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.Message;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Replicates new records within moments, over GossipSub. Delivery is best effort: anti-entropy sync
+ * repairs what gossip loses.
+ *
+ * <p>Outbound, the writer publishes the records of this node's clients on the event bus, and this
+ * verticle broadcasts them. Inbound, {@link RecordValidator} decides which messages are forwarded,
+ * and {@link RecordVerifier} sends their records over the event bus to the writer.
+ *
+ * <p>Deploy it before the host listens, so that the first peer already learns of its protocols.
+ */
+public final class GossipVerticle extends HostVerticle {
+
+  private final Host host;
+  private final Addresses addresses;
+  private final RecordVerifier verifier;
+  private final GossipOptions options;
+  private final ToDoubleFunction<PeerId> syncScore;
+  private RecordGossip gossip;
+
+  public GossipVerticle(
+      Host host,
+      Addresses addresses,
+      RecordVerifier verifier,
+      GossipOptions options,
+      ToDoubleFunction<PeerId> syncScore) {
+    super(host.loop());
+    this.host = host;
+    this.addresses = addresses;
+    this.verifier = verifier;
+    this.options = options;
+    this.syncScore = syncScore;
+  }
+
+  @Override
+  protected Future<?> startOnLoop() {
+    gossip = new RecordGossip(host, verifier, options, syncScore);
+    gossip.signals().handler(new SignalClient(vertx, addresses)::toStreams);
+    return Future.all(
+        consume(addresses.stamped(), this::broadcastRecords),
+        consume(addresses.signals(), this::broadcastTypingSignal),
+        consume(addresses.mesh(), this::queryMesh));
+  }
+
+  private void broadcastRecords(Message<Committed> commit) {
+    gossip.committed(commit.body().records());
+  }
+
+  private void broadcastTypingSignal(Message<EventQuery.Relay> relay) {
+    gossip.signals().publish(relay.body().signal());
+  }
+
+  /** Asks the peers for records that a client needs before sync has brought them. */
+  private void queryMesh(Message<MeshQuery> query) {
+    gossip.ask(query.body().domain(), query.body().keys()).onSuccess(query::reply);
+  }
+
+  /** Returns the running protocol, for use on the host's loop. */
+  public RecordGossip gossip() {
+    return gossip;
+  }
+
+  @Override
+  protected Future<?> stopOnLoop() {
+    return gossip.close();
+  }
+}

@@ -1,0 +1,193 @@
+package dev.parley.node.gossip;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.pubsub.PubSubMessage;
+import dev.parley.libp2p.pubsub.Validation;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.replication.verification.RecordVerifier;
+import dev.parley.node.replication.verification.RecordVerifier.Verdict;
+import dev.parley.node.replication.verification.RecordVerifier.Verified;
+import dev.parley.protocol.clock.Hlc;
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides which messages of the mesh are passed on, and stores the valid records in them. */
+final class RecordValidator {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RecordValidator.class);
+
+  /** Nodes publish what they stamped within the last minute, and clocks differ by seconds. */
+  private static final long FRESH_MILLIS = 120_000;
+
+  private final RecordVerifier verifier;
+  private final MeshQueries queries;
+  private final GossipCounters counters;
+  private final Consumer<PubSubMessage> fromOrigin;
+
+  /**
+   * @param fromOrigin called with each accepted message whose sender is the origin of its records
+   */
+  RecordValidator(
+      RecordVerifier verifier,
+      MeshQueries queries,
+      GossipCounters counters,
+      Consumer<PubSubMessage> fromOrigin) {
+    this.verifier = verifier;
+    this.queries = queries;
+    this.counters = counters;
+    this.fromOrigin = fromOrigin;
+  }
+
+  /** Decodes a message on a worker, and returns what remains to be done on the loop. */
+  private interface Decoder {
+    Supplier<Future<Validation>> decode(byte[] data);
+  }
+
+  Future<Validation> command(PubSubMessage message) {
+    long arrivedNanos = System.nanoTime();
+    return validate(message, data -> command(data, message, arrivedNanos));
+  }
+
+  Future<Validation> response(PubSubMessage message) {
+    return validate(message, this::response);
+  }
+
+  private Future<Validation> validate(PubSubMessage message, Decoder decoder) {
+    counters.received++;
+    return verifier
+        .workers()
+        // The worker makes the copy, so that a waiting message is in memory only once.
+        .run(() -> decoder.decode(message.data().getBytes()))
+        .compose(Supplier::get)
+        .recover(
+            failure -> {
+              if (failure instanceof Malformed) {
+                return Future.succeededFuture(Validation.REJECT);
+              }
+              LOG.debug("a message was not validated: {}", failure.toString());
+              return Future.succeededFuture(Validation.IGNORE);
+            })
+        .onSuccess(this::count);
+  }
+
+  private void count(Validation validation) {
+    switch (validation) {
+      case REJECT -> counters.rejected++;
+      case IGNORE -> counters.ignored++;
+      case ACCEPT -> {}
+    }
+  }
+
+  /** Decodes and verifies in one task, so that a record visits a worker once. */
+  private Supplier<Future<Validation>> command(
+      byte[] data, PubSubMessage received, long arrivedNanos) {
+    GossipMessage message = GossipCodec.decode(data);
+    if (message instanceof GossipMessage.Records found) {
+      if (!received.topic().equals(DomainGossip.of(found.domain()).topic())) {
+        // Nodes without this domain ignore it here too, and all nodes must pass on the same.
+        return () -> Future.succeededFuture(Validation.IGNORE);
+      }
+      List<Verified> verified = verifier.verify(found.records());
+      return () -> store(verified, received, arrivedNanos);
+    } else if (message instanceof GossipMessage.Query query) {
+      return () -> Future.succeededFuture(queries.asked(query, received.receivedFrom()));
+    }
+    return () -> misplaced(message);
+  }
+
+  /** Answers are verified later, if this node or a neighbour asked for them. */
+  private Supplier<Future<Validation>> response(byte[] data) {
+    GossipMessage message = GossipCodec.decode(data);
+    return message instanceof GossipMessage.QueryResponse response
+        ? () -> queries.answered(response)
+        : () -> misplaced(message);
+  }
+
+  /** Unknown variants may come from later versions, so the sender is not penalized. */
+  private static Future<Validation> misplaced(GossipMessage message) {
+    return Future.succeededFuture(
+        message instanceof GossipMessage.Ignored ? Validation.IGNORE : Validation.REJECT);
+  }
+
+  /** One forged record rejects the whole message; one untimely record only stops its forwarding. */
+  private Future<Validation> store(
+      List<Verified> records, PubSubMessage received, long arrivedNanos) {
+    if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
+      return Future.succeededFuture(Validation.REJECT);
+    }
+    String peer = received.receivedFrom().toString();
+    if (verifier.debtMillis(peer) > 0) {
+      // Sync brings them later, as fast as the limit allows.
+      counters.dropped += records.size();
+      return Future.succeededFuture(Validation.IGNORE);
+    }
+    Future<List<Outcome>> outcome =
+        verifier
+            .store(records, peer, received.data().length())
+            .onSuccess(outcomes -> stored(outcomes, arrivedNanos))
+            .onFailure(
+                failure -> {
+                  counters.dropped += records.size();
+                  LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
+                });
+    if (!shouldForward(records)) {
+      return Future.succeededFuture(Validation.IGNORE);
+    }
+    if (!verifier.isPrivate()) {
+      return Future.succeededFuture(forward(records, received));
+    }
+    // Only the store knows what is purged.
+    return outcome
+        .otherwise(List.of())
+        .map(
+            outcomes ->
+                outcomes.stream().anyMatch(one -> one.refusal() == Refusal.PURGED)
+                    ? Validation.IGNORE
+                    : forward(records, received));
+  }
+
+  private Validation forward(List<Verified> records, PubSubMessage received) {
+    if (isOrigin(received.receivedFrom(), records)) {
+      fromOrigin.accept(received);
+    }
+    return Validation.ACCEPT;
+  }
+
+  /** Authors sign the origin, so a peer that only passes records on cannot claim to be it. */
+  private static boolean isOrigin(PeerId peer, List<Verified> records) {
+    byte[] id = peer.bytes();
+    return records.stream()
+        .allMatch(one -> Arrays.equals(one.record().signed().origin().view(), id));
+  }
+
+  /**
+   * Whether to forward a message: all its records are fresh, and at least half are new. Otherwise
+   * an attacker without any key could send old records through the whole mesh again and again, with
+   * other stamps or in other batches. A node that misses such a record gets it by sync.
+   */
+  private boolean shouldForward(List<Verified> records) {
+    long fresh = Hlc.of(Math.max(0, verifier.nowMs() - FRESH_MILLIS), 0);
+    int news = 0;
+    for (Verified one : records) {
+      if (one.verdict() != Verdict.VALID || one.record().hlc() < fresh) {
+        return false;
+      }
+      news += one.isNew() ? 1 : 0;
+    }
+    return 2 * news >= records.size();
+  }
+
+  private void stored(List<Outcome> outcomes, long arrivedNanos) {
+    if (!outcomes.isEmpty()) {
+      counters.records += outcomes.size();
+      counters.committedAfter(System.nanoTime() - arrivedNanos);
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package dev.parley.node.http.authentication;
+
+import dev.parley.crypto.Signatures;
+import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.ClientIp;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.OpenConnections;
+import dev.parley.node.http.server.RateLimiter;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.SigningString;
+import dev.parley.protocol.signal.Signal;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/** Verifies signatures, then applies the rate limit of the user. */
+public final class Authenticator {
+
+  /** Leaves an endpoint as soon as it has verified its record. */
+  private static final class Verified extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Verified() {
+      super(null, null, false, false);
+    }
+  }
+
+  private final Signatures signatures;
+  private final RateLimiter perAddress;
+  private final RateLimiter perIp;
+  private final ClientIp clientIp;
+  private final boolean isPrivate;
+  private final Predicate<Address> isMember;
+
+  /** Otherwise a thief could use up the tokens that the owner needs to lock him out. */
+  private record UserAtIp(Address user, Object ip) {}
+
+  /**
+   * @param isPrivate whether the node is private: then a user has a rate limit at each IP address
+   * @param isMember whether a user is known to be in the private network
+   */
+  public Authenticator(
+      Signatures signatures,
+      RateLimiter perAddress,
+      RateLimiter perIp,
+      ClientIp clientIp,
+      boolean isPrivate,
+      Predicate<Address> isMember) {
+    this.isMember = isMember;
+    this.isPrivate = isPrivate;
+    this.signatures = signatures;
+    this.perAddress = perAddress;
+    this.perIp = perIp;
+    this.clientIp = clientIp;
+  }
+
+  /** Throws unless the user signed the request. Returns the signed bytes. */
+  public byte[] requireRequest(HttpCall call) {
+    byte[] text = verifyRequest(call);
+    charge(call, 1);
+    return text;
+  }
+
+  /**
+   * Throws unless the user signed the request for a piece or a list. Only the IP address pays for
+   * it, so that a large file does not use up the tokens for its user's messages.
+   */
+  public void requirePieceRequest(HttpCall call) {
+    verifyRequest(call);
+  }
+
+  /**
+   * Throws unless the user signed the call, and has no other effect.
+   *
+   * @param endpoint if a record is signed, only its endpoint can build it from the request. It then
+   *     runs until it has verified the record, which it must do before anything else
+   */
+  public void verifyOnly(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (call.endpoint().access() != Endpoint.Access.RECORD) {
+      verifyRequest(call);
+      return;
+    }
+    call.exchange().verifiesOnly(true);
+    try {
+      endpoint.accept(call);
+    } catch (Verified verified) {
+      return;
+    } finally {
+      call.exchange().verifiesOnly(false);
+    }
+    throw new IllegalStateException(call.endpoint() + " did not verify its record first");
+  }
+
+  private byte[] verifyRequest(HttpCall call) {
+    Credentials claimed = call.credentials();
+    byte[] text =
+        SigningString.ofHashedRequest(
+            call.request().method().name(),
+            call.exchange().routed().signedTarget(),
+            claimed.user(),
+            claimed.ts(),
+            claimed.node().toString(),
+            call.bodyHash());
+    if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
+      throw HttpError.because(
+          ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this request by X-User");
+    }
+    return text;
+  }
+
+  /** Throws unless the record's author signed it. */
+  public void requireRecord(HttpCall call, SignedRecord record) {
+    if (!isSigned(record)) {
+      throw notSigned(call);
+    }
+    chargeWrite(call);
+  }
+
+  /** Throws unless the signal is fresh, and its author signed it. */
+  public void requireSignal(HttpCall call, Signal signal) {
+    if (!call.credentials().isFresh()) {
+      throw call.credentials().stale();
+    }
+    if (!signatures.verify(signal)) {
+      throw HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this signal by X-User");
+    }
+    chargeWrite(call);
+  }
+
+  /** The error for a wrong signature, which may also be due to a wrong clock. */
+  public static HttpError notSigned(HttpCall call) {
+    return call.credentials().isFresh()
+        ? HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this record by X-User")
+        : call.credentials().stale();
+  }
+
+  /**
+   * Takes a rate limit token for a verified record. An old record costs nothing: otherwise others
+   * could replay it to use up its author's tokens.
+   */
+  public void chargeWrite(HttpCall call) {
+    if (call.exchange().verifiesOnly()) {
+      throw new Verified();
+    }
+    if (call.credentials().isFresh()) {
+      charge(call, 1);
+    }
+  }
+
+  /**
+   * Charges a verified request that does the work of several. The IP address pays too, since users
+   * cost nothing.
+   *
+   * @param requests how many it counts as, including the one that is paid already
+   */
+  public void chargeBatch(HttpCall call, int requests) {
+    if (requests > 1) {
+      perIp.charge(clientIp.of(call.request()), requests - 1, "IP address", call.response());
+      charge(call, requests - 1);
+    }
+  }
+
+  /**
+   * Charges a verified request for the most work that it may cause, even if that leaves a debt. It
+   * pays in advance, or any number of such requests could run at once.
+   *
+   * @return gives back the tokens that it has not used
+   */
+  public IntConsumer chargeWork(HttpCall call, int tokens) {
+    Object ip = clientIp.of(call.request());
+    Object user = keyOfUser(call);
+    perIp.overdraw(ip, tokens);
+    perAddress.overdraw(user, tokens);
+    return unused -> {
+      perIp.giveBack(ip, unused);
+      perAddress.giveBack(user, unused);
+    };
+  }
+
+  /** Takes tokens from the IP address of a call that was refused, even if it has too few. */
+  public void penalize(HttpCall call, int tokens) {
+    perIp.overdraw(clientIp.of(call.request()), tokens);
+  }
+
+  /** Takes rate limit tokens from the verified user. The response says how many are left. */
+  void charge(HttpCall call, int tokens) {
+    Address user = call.credentials().user();
+    if (isPrivate && isMember.test(user)) {
+      OpenConnections.usedBy(call.request().connection(), user);
+    }
+    perAddress.charge(keyOfUser(call), tokens, "address", call.response());
+  }
+
+  private Object keyOfUser(HttpCall call) {
+    Address user = call.credentials().user();
+    return isPrivate ? new UserAtIp(user, clientIp.of(call.request())) : user;
+  }
+
+  public boolean isSigned(SignedRecord record) {
+    return signatures.verify(record);
+  }
+}

@@ -1,2 +1,0 @@
-/** Compresses responses. */
-package dev.parley.node.http.gzip;

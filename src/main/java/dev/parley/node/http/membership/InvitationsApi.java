@@ -1,0 +1,166 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Invitation.Destination;
+import dev.parley.node.bus.Invitation.Offer;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.http.api.RecordJsonWriter;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.codec.JsonWriter;
+import io.vertx.core.Future;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Shows links: one to its holder, and those of a chat to their makers and its admins. */
+public final class InvitationsApi {
+
+  /** The first 16 bytes of a group's id, or more of them. */
+  private static final Pattern LEAD = Pattern.compile("(\\p{XDigit}{2}){16,32}");
+
+  /** An invitation has up to 5 KB of JSON. */
+  private static final int PAGE = 100;
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final Inviters inviters;
+  private final NodeDirectory nodes;
+
+  public InvitationsApi(
+      Authenticator authenticator, ReaderClient reader, Members members, NodeDirectory nodes) {
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.inviters = new Inviters(reader, members);
+    this.nodes = nodes;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.INVITATION, this::look);
+    actions.put(Endpoint.INVITATIONS, this::list);
+  }
+
+  private void look(HttpCall call) {
+    authenticator.requireRequest(call);
+    Query.InvitationOf query = new Query.InvitationOf(call.credentials().user(), lead(call));
+    call.then(reader.invitationOf(query), offer -> show(call, offer));
+  }
+
+  private static Bytes lead(HttpCall call) {
+    String hex = call.query().text("group");
+    if (hex != null && !LEAD.matcher(hex).matches()) {
+      throw HttpError.invalid("group", "must be the first 16 to 32 bytes of a group's id, in hex");
+    }
+    return hex == null ? null : Bytes.of(HexFormat.of().parseHex(hex));
+  }
+
+  private void show(HttpCall call, Offer offer) {
+    List<Destination> known =
+        Stream.of(offer.group(), offer.network()).filter(Objects::nonNull).toList();
+    if (known.isEmpty()) {
+      throw HttpError.by(Refusal.NOT_INVITED);
+    }
+    Destination live = known.stream().filter(InvitationsApi::isLive).findFirst().orElse(null);
+    if (live == null) {
+      Invitation link = known.get(0).invitation();
+      LinkRefusal reason = LinkRefusal.of(link.state().refusal());
+      call.then(inviters.of(link), inviter -> reason.refuse(call, inviter));
+      return;
+    }
+    call.then(
+        inviters.of(live.invitation()).compose(inviter -> nodesFor(offer).map(inviter::andThen)),
+        fields -> {
+          JsonWriter json = new JsonWriter(2_048).object();
+          destination(json.name("network"), offer.network());
+          destination(json.name("group"), offer.group());
+          fields.accept(json);
+          if (isLive(offer.network())) {
+            replaces(json, offer.network().invitation());
+          }
+          call.answer(200, json.end());
+        });
+  }
+
+  private Future<Consumer<JsonWriter>> nodesFor(Offer offer) {
+    return isLive(offer.network()) && offer.network().invitation().forNodes()
+        ? reader.roster().compose(nodes::of)
+        : Future.succeededFuture(json -> {});
+  }
+
+  /** Names the lost key whose owner the link is for, so that no client treats it as ordinary. */
+  private static void replaces(JsonWriter json, Invitation link) {
+    if (link.replaces() != null) {
+      json.field("replaces", link.replaces());
+    }
+  }
+
+  private static boolean isLive(Destination to) {
+    return to != null && to.invitation().state() == Invitation.State.LIVE;
+  }
+
+  private static void destination(JsonWriter json, Destination to) {
+    if (!isLive(to)) {
+      json.nullValue();
+      return;
+    }
+    Invitation link = to.invitation();
+    json.object().field("chat_id", to.chat()).field("kind", to.kind().toString());
+    json.field("title", to.title()).field("members", to.members());
+    json.field("op_id", link.op()).field("for_nodes", link.forNodes());
+    json.field("approval", link.needsApproval());
+    limit(json.name("expires"), link.expires()).end();
+  }
+
+  private void list(HttpCall call) {
+    authenticator.requireRequest(call);
+    Hash chat = call.chatParameter();
+    QueryParameters query = call.query();
+    Address user = call.credentials().user();
+    int limit = Math.min(PAGE, query.limit());
+    call.then(
+        reader.invitations(new Query.Invitations(user, chat, limit, query.address("after"))),
+        page -> call.answer(200, json(page)));
+  }
+
+  private static JsonWriter json(Invitation.Page page) {
+    JsonWriter json = new JsonWriter(512 + 1_024 * page.invitations().size()).object();
+    RecordJsonWriter.hashes(json, "heads", page.heads());
+    RecordJsonWriter.hashes(json, "own_adds", page.ownAdds());
+    json.name("invitations").array();
+    page.invitations().forEach(link -> invitation(json, link));
+    json.endArray().name("next");
+    return (page.next() == null ? json.nullValue() : json.address(page.next())).end();
+  }
+
+  private static void invitation(JsonWriter json, Invitation link) {
+    json.object().field("address", link.address()).field("op_id", link.op());
+    json.field("author", link.author()).field("maker", link.maker());
+    limit(json.field("created", link.created()).name("expires"), link.expires());
+    limit(json.name("uses"), link.uses()).field("used", link.used());
+    json.field("for_nodes", link.forNodes()).field("admin", link.forAdmin());
+    replaces(json, link);
+    json.field("approval", link.needsApproval()).name("group");
+    (link.group() == null ? json.nullValue() : json.hex(link.group()))
+        .field("state", link.state().toString());
+    json.name("ended");
+    (link.ended() == 0 ? json.nullValue() : json.number(link.ended())).name("joined").array();
+    link.joined().forEach(json::address);
+    json.endArray().end();
+  }
+
+  private static JsonWriter limit(JsonWriter json, long limit) {
+    return limit == Invitation.NO_LIMIT ? json.nullValue() : json.number(limit);
+  }
+}

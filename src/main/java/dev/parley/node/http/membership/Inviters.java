@@ -1,0 +1,36 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.http.api.RecordJsonWriter;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.Identity;
+import io.vertx.core.Future;
+import java.util.function.Consumer;
+
+/** Tells the holder of a link who made it, and so whom to ask for a new one. */
+record Inviters(ReaderClient reader, Members members) {
+
+  /** Returns what adds the field {@code inviter}. The root key is no person, so it is null then. */
+  Future<Consumer<JsonWriter>> of(Invitation link) {
+    Address maker = link.maker();
+    if (maker.equals(members.roster().root())) {
+      return Future.succeededFuture(json -> json.name("inviter").nullValue());
+    }
+    return reader
+        .identityOf(new Query.IdentityOf(maker))
+        .map(identity -> json -> write(json, maker, identity));
+  }
+
+  private static void write(JsonWriter json, Address maker, Identity identity) {
+    json.name("inviter").object().field("address", maker).name("identity");
+    if (identity == null) {
+      json.nullValue();
+    } else {
+      RecordJsonWriter.identity(json, identity);
+    }
+    json.end();
+  }
+}

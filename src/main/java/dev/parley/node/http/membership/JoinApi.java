@@ -1,0 +1,177 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Invitation.Destination;
+import dev.parley.node.bus.Invitation.Offer;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.http.api.GroupOpsApi;
+import dev.parley.node.http.api.OpResult;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.MemberOp;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The endpoint {@code POST /join}. The writer decides whether a link is live. This class keeps the
+ * order: the roster first, and the group only for somebody who is then in the network.
+ */
+public final class JoinApi {
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final GroupOpsApi ops;
+  private final Inviters inviters;
+  private final JoinListener listener;
+  private final boolean isPrivate;
+
+  public JoinApi(
+      Authenticator authenticator,
+      ReaderClient reader,
+      GroupOpsApi ops,
+      Members members,
+      JoinListener listener,
+      boolean isPrivate) {
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.ops = ops;
+    this.inviters = new Inviters(reader, members);
+    this.listener = listener;
+    this.isPrivate = isPrivate;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.JOIN, this::join);
+  }
+
+  private void join(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query().waitUntil();
+    JoinBody body = JoinBody.read(call);
+    if (!body.ops().stream().allMatch(authenticator::isSigned)) {
+      throw HttpError.because(ErrorCode.BAD_SIGNATURE, "sig does not sign the op by invitation");
+    }
+    Hash group = body.group() == null ? null : body.group().chat();
+    call.then(
+        reader.invitationOf(new Query.InvitationOf(body.link(), group)),
+        offer -> new Join(call, body, offer).start());
+  }
+
+  private final class Join {
+    private final HttpCall call;
+    private final JoinBody body;
+    private final Offer offer;
+    private final Address newcomer;
+    private final List<OpResult> results = new ArrayList<>();
+
+    Join(HttpCall call, JoinBody body, Offer offer) {
+      this.call = call;
+      this.body = body;
+      this.offer = offer;
+      this.newcomer = call.credentials().user();
+    }
+
+    void start() {
+      requireInvitation(body.roster(), offer.network());
+      requireInvitation(body.group(), offer.group());
+      if (body.roster() != null) {
+        submit(body.roster(), offer.network(), this::checkStanding);
+      } else if (isPrivate) {
+        checkStanding();
+      } else {
+        joinGroup();
+      }
+    }
+
+    private static void requireInvitation(MemberOp op, Destination to) {
+      if (op == null) {
+        return;
+      }
+      boolean isThere = to != null && to.chat().equals(op.chat()) && to.kind() == op.kind();
+      if (!isThere || !op.prev().contains(to.invitation().op())) {
+        throw HttpError.by(Refusal.NOT_INVITED);
+      }
+    }
+
+    /** A stored join proves nothing: its newcomer may have been removed since. */
+    private void checkStanding() {
+      call.then(
+          reader.standings(List.of(newcomer)),
+          found -> {
+            Standing standing = found.get(0);
+            if (standing.isPerson()) {
+              call.then(
+                  body.roster() == null ? Future.succeededFuture() : listener.joined(),
+                  told -> joinGroup());
+            } else if (body.group() == null
+                && (standing == Standing.NODE || standing == Standing.WAITING)) {
+              answer();
+            } else if (standing == Standing.WAITING) {
+              throw PrivateEntrance.waiting();
+            } else {
+              refuseOutsider(standing);
+            }
+          });
+    }
+
+    private void refuseOutsider(Standing standing) {
+      if (body.roster() != null) {
+        HttpError error =
+            HttpError.because(
+                ErrorCode.NOT_INVITED, "you are not in the network, although this join is stored");
+        throw standing == Standing.FORMER ? error.withReason("removed") : error;
+      }
+      Invitation link = offer.group().invitation();
+      LinkRefusal ended = LinkRefusal.of(link.state().refusal());
+      refuse(ended == null ? LinkRefusal.MEMBERS_ONLY : ended, link);
+    }
+
+    private void joinGroup() {
+      if (body.group() == null) {
+        answer();
+      } else {
+        submit(body.group(), offer.group(), this::answer);
+      }
+    }
+
+    /** Submits an op, and continues unless it is refused. */
+    private void submit(MemberOp op, Destination to, Runnable next) {
+      call.then(
+          ops.submit(call, op),
+          result -> {
+            results.add(result);
+            if (result.error() == null) {
+              next.run();
+              return;
+            }
+            LinkRefusal reason =
+                result.outcome() == null ? null : LinkRefusal.of(result.outcome().refusal());
+            if (reason == null) {
+              throw result.error();
+            }
+            refuse(reason, to.invitation());
+          });
+    }
+
+    private void refuse(LinkRefusal reason, Invitation link) {
+      call.then(inviters.of(link), inviter -> reason.refuse(call, inviter));
+    }
+
+    private void answer() {
+      results.sort(Comparator.comparingInt(result -> body.ops().indexOf(result.op())));
+      ops.answer(call, results);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.http.api.OpsBody;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signature;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Signed;
+import dev.parley.protocol.records.SigningString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The body of {@code POST /join}. The signatures of its ops are not verified yet.
+ *
+ * @param link the address of the link's key, which is the author of the ops
+ * @param ops in the order of the request
+ */
+record JoinBody(Address link, List<MemberOp> ops) {
+
+  /** Reads {@code {invitation, ops: [{chat_id, kind, role?, prev, ts, sig, sig_version?}…]}}. */
+  static JoinBody read(HttpCall call) {
+    Address link = null;
+    List<Function<Address, MemberOp>> ops = new ArrayList<>();
+    try (JsonReader in = JsonReader.open(call.body())) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "invitation" -> link = in.parsed(Address::parse);
+          case "ops" -> in.objects(2, () -> ops.add(readOp(call, in)));
+          default -> throw in.unknown();
+        }
+      }
+      Address author = in.required(link, "invitation");
+      JoinBody body = new JoinBody(author, ops.stream().map(op -> op.apply(author)).toList());
+      if (ops.isEmpty() || ops.size() == 2 && (body.roster() == null || body.group() == null)) {
+        throw HttpError.invalid("ops", "must have one op for the roster, one for a group, or both");
+      }
+      return body;
+    }
+  }
+
+  /** The op for the roster; null if there is none. */
+  MemberOp roster() {
+    return ops.stream().filter(op -> op.kind() == ChatKind.NETWORK).findAny().orElse(null);
+  }
+
+  /** The op for a group or channel; null if there is none. */
+  MemberOp group() {
+    return ops.stream().filter(op -> op.kind() != ChatKind.NETWORK).findAny().orElse(null);
+  }
+
+  /** Returns the op for a given author, whom the body may name later. */
+  private static Function<Address, MemberOp> readOp(HttpCall call, JsonReader in) {
+    Hash chat = null;
+    ChatKind kind = null;
+    Role role = Role.MEMBER;
+    List<Hash> prev = null;
+    Long ts = null;
+    Signature signature = null;
+    int version = SigningString.PLAIN;
+    for (String field = in.nextField(); field != null; field = in.nextField()) {
+      switch (field) {
+        case "chat_id" -> chat = in.parsed(Hash::parse);
+        case "kind" -> kind = in.oneOf(OpsBody.GROUP_KINDS);
+        case "role" -> role = in.oneOf(List.of(Role.MEMBER, Role.NODE));
+        case "prev" -> prev = in.strings(1, Hash::parse);
+        case "ts" -> ts = in.number(0, Long.MAX_VALUE);
+        case "sig" -> signature = in.parsed(Signature::parse);
+        case "sig_version" -> version = (int) in.number(1, 2);
+        default -> throw in.unknown();
+      }
+    }
+    if (role == Role.NODE && kind != ChatKind.NETWORK) {
+      throw HttpError.invalid(in.path("role"), "can be node only in the roster");
+    }
+    return new Add(
+            in.required(chat, "chat_id"),
+            in.required(kind, "kind"),
+            role,
+            in.required(prev, "prev"),
+            in.required(ts, "ts"),
+            version,
+            in.required(signature, "sig"))
+        .of(call);
+  }
+
+  private record Add(
+      Hash chat, ChatKind kind, Role role, List<Hash> prev, long ts, int version, Signature sig) {
+
+    Function<Address, MemberOp> of(HttpCall call) {
+      Address newcomer = call.credentials().user();
+      return link -> {
+        Signed signed = new Signed(link, ts, call.credentials().node(), version, sig, 0);
+        return MemberOp.of(chat, newcomer, OpType.ADD, role, kind, Bytes.EMPTY, "", prev, signed);
+      };
+    }
+  }
+}

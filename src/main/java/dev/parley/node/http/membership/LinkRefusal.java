@@ -1,0 +1,58 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.codec.JsonWriter;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Why a known link does not let somebody in: the {@code reason} of {@code invitation_ended}. */
+enum LinkRefusal {
+  EXPIRED(Refusal.INVITATION_EXPIRED),
+  USED_UP(Refusal.INVITATION_USED_UP),
+  REVOKED(Refusal.INVITATION_REVOKED),
+  INVITER_LEFT(Refusal.INVITER_LEFT),
+  REMOVED(Refusal.NEWCOMER_REMOVED),
+  NEW_KEY_NEEDED(Refusal.NEW_KEY_NEEDED),
+  GROUP_FULL(Refusal.GROUP_FULL),
+  TOO_MANY_WAITING(Refusal.TOO_MANY_WAITING),
+  MEMBERS_ONLY(null);
+
+  private final Refusal refusal;
+
+  LinkRefusal(Refusal refusal) {
+    this.refusal = refusal;
+  }
+
+  /** Null if there is no refusal, or it is not about the link. */
+  static LinkRefusal of(Refusal refusal) {
+    return Stream.of(values())
+        .filter(reason -> refusal != null && reason.refusal == refusal)
+        .findAny()
+        .orElse(null);
+  }
+
+  void refuse(HttpCall call) {
+    refuse(call, json -> {});
+  }
+
+  /**
+   * @param fields adds fields to the error
+   */
+  void refuse(HttpCall call, Consumer<JsonWriter> fields) {
+    HttpError error =
+        refusal != null
+            ? HttpError.by(refusal)
+            : HttpError.because(
+                ErrorCode.INVITATION_ENDED, "the link is only for people who are in the network");
+    JsonWriter json =
+        this == NEW_KEY_NEEDED
+            ? error.open().field("reason", "removed").field("may_return", true)
+            : error.open().field("reason", name().toLowerCase(Locale.ROOT));
+    fields.accept(json);
+    call.refuse(error, json.end());
+  }
+}

@@ -1,0 +1,202 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.ListedGroupOps;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.ListedGroup;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.http.api.GroupOpsApi;
+import dev.parley.node.http.api.OpResult;
+import dev.parley.node.http.api.OpsBody;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.request.QueryParameters;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.SmallBody;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Terms;
+import io.vertx.core.Future;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Lists, creates and joins listed groups. The node signs these ops for its client, and the writer
+ * decides whether they are allowed. For one event loop.
+ */
+public final class ListedGroupsApi {
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final GroupOpsApi ops;
+  private final SigningKey key;
+  private final ListedGroupOps signer;
+  private final InstantSource clock;
+
+  /**
+   * @param key the node's own
+   */
+  public ListedGroupsApi(
+      Authenticator authenticator,
+      ReaderClient reader,
+      GroupOpsApi ops,
+      SigningKey key,
+      NodeId id,
+      InstantSource clock) {
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.ops = ops;
+    this.key = key;
+    this.signer = new ListedGroupOps(id);
+    this.clock = clock;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.LISTED_GROUPS, this::list);
+    actions.put(Endpoint.CREATE_LISTED, this::create);
+    actions.put(Endpoint.JOIN_LISTED, this::join);
+  }
+
+  private void list(HttpCall call) {
+    authenticator.requireRequest(call);
+    QueryParameters query = call.query();
+    Bytes after = query.cursor("after", Hash.LENGTH);
+    Query.ListedGroups asked =
+        new Query.ListedGroups(
+            call.credentials().user(), query.limit(), after == null ? null : Hash.of(after.view()));
+    call.then(
+        reader.listedGroups(asked),
+        page -> {
+          JsonWriter json = new JsonWriter(64 + 320 * page.groups().size()).object();
+          json.name("groups").array();
+          page.groups().forEach(group -> write(json, group));
+          json.endArray().name("next");
+          call.answer(200, (page.next() == null ? json.nullValue() : json.hex(page.next())).end());
+        });
+  }
+
+  private static JsonWriter write(JsonWriter json, ListedGroup group) {
+    json.object().field("chat_id", group.chat()).field("kind", group.kind().toString());
+    json.field("title", group.title()).field("members", group.members());
+    json.field("admins", group.admins()).field("node", group.node());
+    return json.field("everyone", group.forEveryone())
+        .field("state", group.state().toString())
+        .end();
+  }
+
+  /** The same request again finds the group that the first one has made. */
+  private void create(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    List<MemberOp> chain = chainFor(call);
+    Query.ListedGroupOf created =
+        new Query.ListedGroupOf(call.credentials().user(), chain.get(0).chat());
+    call.then(
+        reader.listedGroup(created),
+        known -> {
+          if (known == null) {
+            store(
+                call,
+                chain,
+                () -> call.then(reader.listedGroup(created), made -> answer(call, made)));
+          } else {
+            answer(call, known);
+          }
+        });
+  }
+
+  private static void answer(HttpCall call, ListedGroup group) {
+    call.answer(200, write(new JsonWriter(384), existing(group)));
+  }
+
+  /** Reads {@code {kind, nonce, title, terms?}}. */
+  private List<MemberOp> chainFor(HttpCall call) {
+    ChatKind kind = null;
+    Bytes nonce = null;
+    String title = null;
+    Terms terms = Terms.NONE;
+    try (JsonReader in = JsonReader.open(call.body())) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "kind" -> kind = in.oneOf(List.of(ChatKind.GROUP, ChatKind.CHANNEL));
+          case "nonce" -> nonce = OpsBody.nonce(in);
+          case "title" -> title = in.string();
+          case "terms" -> terms = OpsBody.terms(in);
+          default -> throw in.unknown();
+        }
+      }
+      ListedGroupOps.Draft draft =
+          new ListedGroupOps.Draft(
+              in.required(kind, "kind"),
+              in.required(nonce, "nonce"),
+              in.required(title, "title"),
+              terms);
+      return signer.create(key, draft, call.credentials().user(), clock.millis());
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(malformed);
+    }
+  }
+
+  /** Submits the ops in one turn, so that the writer gets them together and in order. */
+  private void store(HttpCall call, List<MemberOp> chain, Runnable next) {
+    call.then(
+        Future.all(chain.stream().map(op -> ops.submit(call, op)).toList()),
+        all -> {
+          for (OpResult result : all.<OpResult>list()) {
+            if (result.error() != null) {
+              throw result.error();
+            }
+          }
+          next.run();
+        });
+  }
+
+  private void join(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query().waitUntil();
+    SmallBody.empty(call);
+    Query.ListedGroupOf asked =
+        new Query.ListedGroupOf(call.credentials().user(), call.chatParameter());
+    call.then(reader.listedGroup(asked), group -> join(call, existing(group)));
+  }
+
+  private void join(HttpCall call, ListedGroup group) {
+    if (group.link() == null) {
+      LinkRefusal.REVOKED.refuse(call);
+      return;
+    }
+    MemberOp join =
+        signer.join(
+            group.chat(), group.kind(), group.link(), call.credentials().user(), clock.millis());
+    call.then(
+        ops.submit(call, join),
+        result -> {
+          LinkRefusal reason =
+              result.outcome() == null ? null : LinkRefusal.of(result.outcome().refusal());
+          if (reason != null) {
+            reason.refuse(call);
+          } else if (result.error() != null) {
+            throw result.error();
+          } else {
+            ops.answer(call, List.of(result));
+          }
+        });
+  }
+
+  private static ListedGroup existing(ListedGroup group) {
+    if (group == null) {
+      throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such listed group");
+    }
+    return group;
+  }
+}

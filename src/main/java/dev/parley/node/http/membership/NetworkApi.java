@@ -1,0 +1,87 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.records.NetworkSettings;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Describes a private network to its members. */
+public final class NetworkApi {
+
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final NodeDirectory nodes;
+
+  public NetworkApi(Authenticator authenticator, ReaderClient reader, NodeDirectory nodes) {
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.nodes = nodes;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.NETWORK, this::describe);
+  }
+
+  /** Adds what a node answers that is not private. */
+  public static void addAbsentTo(
+      Map<Endpoint, Consumer<HttpCall>> actions, Authenticator authenticator) {
+    for (Endpoint endpoint :
+        List.of(
+            Endpoint.NETWORK,
+            Endpoint.SUCCESSORS,
+            Endpoint.SUCCEED,
+            Endpoint.GUESTS,
+            Endpoint.LISTED_GROUPS,
+            Endpoint.CREATE_LISTED,
+            Endpoint.JOIN_LISTED)) {
+      actions.put(
+          endpoint,
+          call -> {
+            authenticator.requireRequest(call);
+            throw HttpError.because(ErrorCode.NOT_FOUND, "this node is not private");
+          });
+    }
+  }
+
+  private void describe(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    Address user = call.credentials().user();
+    Future<RosterSummary> roster = reader.roster();
+    Future<Consumer<JsonWriter>> list = roster.compose(nodes::of);
+    Future<List<Standing>> standing = reader.standings(List.of(user));
+    Future<Long> stored = reader.storedBy(user);
+    call.then(
+        Future.all(list, standing, stored),
+        all -> {
+          JsonWriter json = json(roster.result());
+          json.field("role", standing.result().get(0) == Standing.ADMIN ? "admin" : "member");
+          list.result().accept(json.field("stored", stored.result()));
+          call.answer(200, json.end());
+        });
+  }
+
+  private static JsonWriter json(RosterSummary roster) {
+    JsonWriter json = new JsonWriter(512 + 384 * roster.nodes().size()).object();
+    json.field("id", roster.id()).field("name", roster.name());
+    json.field("root", roster.root()).field("people", roster.people());
+    json.name("waiting").array();
+    roster.waiting().forEach(json::address);
+    json.endArray();
+    NetworkSettings settings = roster.settings();
+    json.name("settings").object().field("message_days", settings.messageDays());
+    json.field("file_days", settings.fileDays()).field("quota", settings.quota());
+    return json.field("largest_file", settings.largestFile()).end();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.base.async.Alarm;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.http.api.OtherNode;
+import dev.parley.node.http.server.Cors;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.NodeIdentity;
+import dev.parley.protocol.records.SignedRecord;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The origins of the network's nodes, whose pages may call this node. Thread-safe. */
+public final class NodeOrigins {
+
+  /** A node's URL is in its identity, which can change while the roster does not. */
+  private static final long REFRESH_MS = 2_000;
+
+  /** For a node that is alone, and whose own identity was read. */
+  private static final long IDLE_REFRESH_MS = 10_000;
+
+  private volatile Set<String> origins;
+
+  public NodeOrigins(List<OtherNode> configured) {
+    origins = originsOf(configured.stream().map(OtherNode::url));
+  }
+
+  public boolean contains(String origin) {
+    return origins.contains(origin);
+  }
+
+  /** A verticle that keeps the origins equal to those of the roster's nodes. */
+  public Deployable following(Addresses addresses, Members members) {
+    return context -> new Follower(context.owner(), addresses, members).start();
+  }
+
+  private final class Follower {
+
+    private final ReaderClient reader;
+    private final Members members;
+    private final Alarm alarm;
+
+    Follower(Vertx vertx, Addresses addresses, Members members) {
+      this.members = members;
+      reader = new ReaderClient(vertx, addresses, 1);
+      alarm = Alarm.of(vertx, this::refresh);
+      vertx.eventBus().consumer(addresses.roster(), changed -> alarm.within(REFRESH_MS));
+    }
+
+    Future<?> start() {
+      alarm.within(1);
+      return Future.succeededFuture();
+    }
+
+    /** After a failure the origins stay as they are until the next time. */
+    private void refresh() {
+      List<Hash> ids =
+          members.roster().nodes().stream().map(node -> Ids.identity(node.address())).toList();
+      reader
+          .records(Domain.IDENTITY, ids)
+          .onSuccess(found -> origins = originsOf(found.stream().map(NodeOrigins::urlOf)))
+          .map(found -> ids.size() == 1 && found.size() == 1)
+          .otherwise(false)
+          .onSuccess(isAlone -> alarm.within(isAlone ? IDLE_REFRESH_MS : REFRESH_MS));
+    }
+  }
+
+  private static String urlOf(SignedRecord identity) {
+    return NodeIdentity.decode(((Identity) identity).blob()).url();
+  }
+
+  private static Set<String> originsOf(Stream<String> urls) {
+    return urls.filter(Objects::nonNull)
+        .map(Cors::originOf)
+        .filter(Objects::nonNull)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+}

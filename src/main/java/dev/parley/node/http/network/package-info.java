@@ -1,2 +1,0 @@
-/** The entrance of a private node, and the endpoints for links, joining and the network. */
-package dev.parley.node.http.network;

@@ -1,2 +1,0 @@
-/** What a node needs as one of a pool: the nodes behind one load balancer. */
-package dev.parley.node.http.pool;

@@ -1,0 +1,52 @@
+package dev.parley.node.membership;
+
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.Standing;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Terms;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Adds the users of an application to the roster, with the root key. For one context. */
+final class Admissions {
+
+  private final ThisNode node;
+  private final Hash network;
+  private final ReaderClient reader;
+  private Future<Void> last = Future.succeededFuture();
+
+  Admissions(ThisNode node, Hash network) {
+    this.node = node;
+    this.network = network;
+    this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
+  }
+
+  /** One after the other, so that two calls for one user make one op. */
+  Future<Void> admit(Address user) {
+    last =
+        last.transform(earlier -> reader.standings(List.of(user)))
+            .compose(found -> addUnlessIn(user, found.get(0)));
+    return last;
+  }
+
+  /** Another add would make an admin an ordinary member. */
+  private Future<Void> addUnlessIn(Address user, Standing standing) {
+    if (standing.isPerson()) {
+      return Future.succeededFuture();
+    }
+    if (standing == Standing.NODE) {
+      throw new IllegalArgumentException(user + " is a node of the network, not a user");
+    }
+    return OpWriter.ofRoot(node, network)
+        .compose(
+            root -> {
+              if (root == null) {
+                throw new IllegalStateException(
+                    "this node cannot admit a user without " + RootKeyFile.in(node.data()));
+              }
+              return root.add(user, Role.MEMBER, Terms.NONE);
+            });
+  }
+}

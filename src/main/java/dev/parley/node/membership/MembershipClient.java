@@ -1,0 +1,94 @@
+package dev.parley.node.membership;
+
+import dev.parley.node.bus.Refusal;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonObject;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Talks to the {@link MembershipVerticle}, which in a cluster may be in another process. */
+public final class MembershipClient {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipClient.class);
+
+  private static final long ASK_EVERY_MS = 500;
+  private static final long TIMEOUT_MS = 2_000;
+
+  private final ThisNode node;
+
+  public MembershipClient(ThisNode node) {
+    this.node = node;
+  }
+
+  static String query(ThisNode node) {
+    return node.addresses().prefix() + "membership";
+  }
+
+  static String joins(ThisNode node) {
+    return node.addresses().prefix() + "joins";
+  }
+
+  /**
+   * Waits until the process with the store says who may use the node. Fails if this process must
+   * not serve such a node.
+   */
+  public Future<NodeMembership> await(MembershipOptions options, Exposure exposure) {
+    return ask()
+        .recover(
+            silent -> {
+              LOG.info("waiting for the process with the role store, which says who may come in");
+              return askUntil(any -> true);
+            })
+        .map(
+            membership -> {
+              exposure.requireFit(options, membership.access());
+              return membership;
+            });
+  }
+
+  /** Completes when the store has restarted with another access or network. */
+  public Future<NodeMembership> changed(NodeMembership known) {
+    return askUntil(
+        now -> now.access() != known.access() || !Objects.equals(now.network(), known.network()));
+  }
+
+  private Future<NodeMembership> askUntil(Predicate<NodeMembership> wanted) {
+    Promise<NodeMembership> found = Promise.promise();
+    long timer =
+        node.vertx()
+            .setPeriodic(
+                ASK_EVERY_MS,
+                tick ->
+                    ask()
+                        .onSuccess(
+                            answer -> {
+                              if (wanted.test(answer)) {
+                                found.tryComplete(answer);
+                              }
+                            }));
+    return found.future().andThen(done -> node.vertx().cancelTimer(timer));
+  }
+
+  private Future<NodeMembership> ask() {
+    return node.vertx()
+        .eventBus()
+        .<JsonObject>request(query(node), null, new DeliveryOptions().setSendTimeout(TIMEOUT_MS))
+        .map(answer -> NodeMembership.fromJson(answer.body()));
+  }
+
+  /** Reports a join. Completes when a newcomer who was invited as an admin is one. */
+  public Future<Void> joined() {
+    return node.vertx()
+        .eventBus()
+        .request(joins(node), null)
+        .<Void>mapEmpty()
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    Refusal.UNAVAILABLE.toException("the node could not finish the join")));
+  }
+}

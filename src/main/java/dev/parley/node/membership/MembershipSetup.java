@@ -1,0 +1,188 @@
+package dev.parley.node.membership;
+
+import dev.parley.base.SecretFile;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.CannotStart;
+import dev.parley.node.config.FailureText;
+import dev.parley.node.membership.NetworkFile.Stage;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.db.Repair;
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Settles who may use a node, before its store opens, and saves that in the data directory. */
+public final class MembershipSetup {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipSetup.class);
+
+  private final ThisNode node;
+  private final MembershipOptions options;
+  private final StoreOptions store;
+
+  public MembershipSetup(ThisNode node, MembershipOptions options, StoreOptions store) {
+    this.node = node;
+    this.options = options;
+    this.store = store;
+  }
+
+  /**
+   * Founds or joins a network if need be.
+   *
+   * @param key the node's own key
+   */
+  public Future<NetworkFile> run(Exposure exposure, SigningKey key) {
+    return node.vertx()
+        .executeBlocking(() -> decide(exposure, key))
+        .compose(
+            file ->
+                options.join() == null
+                    ? Future.succeededFuture(file)
+                    : new NodeJoin(node, key, options.join()).run(file));
+  }
+
+  private NetworkFile decide(Exposure exposure, SigningKey key) {
+    NetworkFile saved = NetworkFile.read(node.data());
+    requireSameNetwork(saved.membership().network());
+    Access remembered = saved.membership().access();
+    Access access = exposure.decide(options, remembered);
+    if (remembered == Access.PRIVATE) {
+      return resume(saved);
+    }
+    if (access == remembered) {
+      return saved;
+    }
+    if (access == Access.LOCAL) {
+      return NetworkFile.of(NodeMembership.LOCAL, Stage.DONE);
+    }
+    boolean hasRecords = hasRecords();
+    if (options.join() != null) {
+      if (hasRecords) {
+        throw new CannotStart(
+            CannotStart.Reason.ACCESS,
+            ("users have written in %s, and joining would give their records to the network: use a"
+                    + " new data directory")
+                .formatted(node.data()));
+      }
+      return saved;
+    }
+    if (access == Access.OPEN) {
+      NetworkFile open = NetworkFile.of(NodeMembership.OPEN, Stage.DONE);
+      open.write(node.data());
+      return open;
+    }
+    return found(exposure, key, hasRecords);
+  }
+
+  private NetworkFile resume(NetworkFile saved) {
+    if (options.access() != null && options.access() != Access.PRIVATE) {
+      LOG.warn(
+          "this node stays private: {} belongs to a private network. For a node that is {}, use"
+              + " another data directory",
+          node.data(),
+          options.access());
+    }
+    try {
+      if (!saved.founding().isEmpty()) {
+        RootKeyFile.commit(node.data());
+      }
+      return saved;
+    } catch (IOException e) {
+      throw cannotSaveRootKey(e);
+    }
+  }
+
+  private NetworkFile found(Exposure exposure, SigningKey key, boolean hasRecords) {
+    SigningKey root = SigningKey.random();
+    NetworkFile file = Founding.of(root, key, node.id(), options, node.clock().millis());
+    try {
+      RootKeyFile.prepare(node.data(), root);
+      file.write(node.data());
+      RootKeyFile.commit(node.data());
+    } catch (IOException e) {
+      throw cannotSaveRootKey(e);
+    }
+    LOG.info(
+        "founded a private network{}. Whoever has {} owns it: save it with `parley save-keys`",
+        options.access() == null ? ", because " + exposure.reason() : "",
+        RootKeyFile.in(node.data()));
+    if (hasRecords) {
+      LOG.warn(
+          "those who have written at this node are not in the network until an admin adds them."
+              + " Their records are kept, and the admin's page lists them");
+    }
+    return file;
+  }
+
+  private CannotStart cannotSaveRootKey(IOException e) {
+    return new CannotStart(
+        CannotStart.Reason.STORAGE,
+        "cannot write " + RootKeyFile.in(node.data()) + ": " + FailureText.of(e),
+        e);
+  }
+
+  /** Also fails if a running node has the database, whose directory must not be changed then. */
+  private boolean hasRecords() {
+    if (!Repair.isPossible(store.directory())) {
+      return false;
+    }
+    try (Store opened = Store.open(store, node.clock())) {
+      return opened.trees().count() > 0;
+    }
+  }
+
+  /** Without this check, losing one small file would open a private node or found a new network. */
+  private void requireSameNetwork(Hash network) {
+    Path file = NetworkFile.in(node.data());
+    Path root = RootKeyFile.in(node.data());
+    if (network == null && (Files.exists(mark()) || Files.exists(root))) {
+      throw new CannotStart(
+          CannotStart.Reason.STORAGE,
+          ("%s belongs to a private network, but %s %s. Restore that file from a backup, or use a"
+                  + " new data directory")
+              .formatted(
+                  Files.exists(mark()) ? store.directory() : root,
+                  file,
+                  Files.exists(file) ? "names none" : "is missing"));
+    }
+    try {
+      if (Files.exists(mark()) && !readMark().equals(network.toHex())) {
+        throw new CannotStart(
+            CannotStart.Reason.STORAGE,
+            "%s and %s name different networks: restore both from the same backup"
+                .formatted(file, mark()));
+      }
+    } catch (IOException e) {
+      throw new CannotStart(
+          CannotStart.Reason.STORAGE, "cannot read " + mark() + ": " + FailureText.of(e), e);
+    }
+  }
+
+  /** Notes the network id beside the files of the open database. Blocks on the disk. */
+  public void markDatabase(NodeMembership membership) {
+    try {
+      if (membership.isPrivate() && !Files.exists(mark())) {
+        String id = membership.network().toHex() + "\n";
+        SecretFile.replace(mark(), id.getBytes(StandardCharsets.US_ASCII));
+      }
+    } catch (IOException e) {
+      // A node with a full disk must still start. The next start tries again.
+      LOG.warn("cannot write {}: {}", mark(), FailureText.of(e));
+    }
+  }
+
+  private String readMark() throws IOException {
+    return Files.readString(mark(), StandardCharsets.ISO_8859_1).strip();
+  }
+
+  private Path mark() {
+    return store.directory().resolve("NETWORK");
+  }
+}

@@ -1,0 +1,53 @@
+package dev.parley.node.membership;
+
+import dev.parley.crypto.HexSecretFile;
+import dev.parley.crypto.SigningKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * The file with the root key of a network, in the data directory of its founder. The operator may
+ * move it away at any time. Methods block on the disk.
+ */
+public final class RootKeyFile {
+
+  public static final String NAME = "root.key";
+
+  private RootKeyFile() {}
+
+  public static Path in(Path data) {
+    return data.resolve(NAME);
+  }
+
+  /** Null if the file is not there. */
+  public static SigningKey read(Path data) throws IOException {
+    try {
+      return SigningKey.of(HexSecretFile.read(in(data)));
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Saves a new key under a temporary name. It gets its name after the network is saved, so a crash
+   * leaves neither a network without its root key, nor a root key without its network.
+   */
+  static void prepare(Path data, SigningKey root) throws IOException {
+    Files.deleteIfExists(prepared(data));
+    HexSecretFile.create(prepared(data), root.privateKey());
+  }
+
+  /** Gives a prepared key its name. Does nothing if there is none. */
+  static void commit(Path data) throws IOException {
+    if (Files.exists(prepared(data))) {
+      Files.move(prepared(data), in(data), StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  private static Path prepared(Path data) {
+    return data.resolve("root.key.new");
+  }
+}

@@ -1,0 +1,23 @@
+package dev.parley.node.monitoring;
+
+import java.util.concurrent.TimeUnit;
+
+/** Formats durations and counts for people. */
+final class HumanFormat {
+
+  private HumanFormat() {}
+
+  /** Such as {@code 5 days}; times of more than three months are months. */
+  static String time(long millis) {
+    long hours = TimeUnit.MILLISECONDS.toHours(millis);
+    long days = hours / 24;
+    if (days > 90) {
+      return days / 30 + " months";
+    }
+    return days >= 2 ? days + " days" : count(Math.max(1, hours), "hour");
+  }
+
+  static String count(long number, String what) {
+    return number + " " + what + (number == 1 ? "" : "s");
+  }
+}

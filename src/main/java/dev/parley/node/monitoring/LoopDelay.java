@@ -1,0 +1,45 @@
+package dev.parley.node.monitoring;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import java.util.concurrent.TimeUnit;
+
+/** Measures how late the timers of an event loop run. Blocking code delays all its connections. */
+public final class LoopDelay {
+
+  private static final long PERIOD_MS = 5_000;
+
+  private volatile long delayNanos;
+  private long dueNanos;
+
+  private LoopDelay() {
+    schedule();
+  }
+
+  /** Measures the caller's event loop until its verticle is undeployed. */
+  public static void measure(Vertx vertx, int instance, MeterRegistry registry) {
+    LoopDelay delay = register(instance, registry);
+    vertx.setPeriodic(PERIOD_MS, timer -> delay.fired());
+  }
+
+  public static LoopDelay register(int instance, MeterRegistry registry) {
+    LoopDelay delay = new LoopDelay();
+    Gauge.builder("parley.event.loop.delay", delay, own -> own.delayNanos / 1e9)
+        .description("How late the last timer of an HTTP event loop was")
+        .baseUnit("seconds")
+        .tag("loop", Integer.toString(instance))
+        .strongReference(true)
+        .register(registry);
+    return delay;
+  }
+
+  private void fired() {
+    delayNanos = Math.max(0, System.nanoTime() - dueNanos);
+    schedule();
+  }
+
+  private void schedule() {
+    dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PERIOD_MS);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.parley.node.monitoring;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.http.server.FormerUrls;
+import dev.parley.protocol.NodeId;
+import java.net.URI;
+import java.util.Map;
+
+/**
+ * What a node tells its clients about itself.
+ *
+ * @param id the peer id for which requests are signed
+ * @param version the version of the software
+ * @param releasedMs when that version was released, in milliseconds since 1970
+ * @param listening ports of other servers in the process by name, for {@code /health/ready}
+ * @param url where others reach the node; null if the operator has not said it
+ */
+public record NodeDescription(
+    NodeId id,
+    String version,
+    long releasedMs,
+    Map<String, Integer> listening,
+    URI url,
+    FormerUrls formerUrls) {
+
+  public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {
+    this(id, version, 0, listening, null, FormerUrls.none());
+  }
+
+  /** The event bus addresses of the writer, the reader and the network. */
+  public Addresses addresses() {
+    return Addresses.of(id);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.parley.node.monitoring;
+
+import dev.parley.node.bus.RecoveryState;
+import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.StoreStats;
+import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.http.server.Incidents;
+
+/**
+ * The state of a node at one time.
+ *
+ * @param recovery null if the store does not answer
+ * @param networkAnswers if false, {@code network} is only the last known state
+ */
+public record Observation(
+    long nowMs,
+    StoreStats store,
+    FileStats files,
+    StoreCondition condition,
+    RecoveryState recovery,
+    NetworkState network,
+    boolean networkAnswers,
+    Incidents incidents) {}

@@ -1,0 +1,64 @@
+package dev.parley.node.monitoring;
+
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
+import java.util.Locale;
+import java.util.function.ToLongFunction;
+
+/**
+ * A peer as an operator sees it.
+ *
+ * @param lostMs when its connection ended, 0 while it is connected
+ */
+public record PeerView(Peer peer, long lostMs) {
+
+  private static final long SILENT_MS = 30_000;
+
+  /** The state of a peer in one word. */
+  public enum State {
+    /** Its last comparisons failed, or it is gone. */
+    SILENT,
+    /** It has records that this node lacks. */
+    AHEAD,
+    /** It lacks records that this node has. */
+    BEHIND,
+    /** No comparison with it has finished yet. */
+    NEW,
+    SAME;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public State state() {
+    boolean notStored = peer.lastSession().startsWith(Peer.NOT_STORED);
+    boolean peerFailed = !notStored && peer.lastSession().startsWith("failed");
+    if (lostMs > 0 || peer.silentMs() > SILENT_MS || peerFailed) {
+      return State.SILENT;
+    } else if (notStored || missingHere() > 0) {
+      return State.AHEAD;
+    } else if (missingThere() > 0) {
+      return State.BEHIND;
+    }
+    return equalAt() == 0 ? State.NEW : State.SAME;
+  }
+
+  /** When both had the same records in every domain that both have; 0 for never. */
+  public long equalAt() {
+    return peer.equalAt();
+  }
+
+  public long missingHere() {
+    return sum(DomainState::missingHere);
+  }
+
+  public long missingThere() {
+    return sum(DomainState::missingThere);
+  }
+
+  private long sum(ToLongFunction<DomainState> counter) {
+    return peer.domains().stream().mapToLong(counter).sum();
+  }
+}

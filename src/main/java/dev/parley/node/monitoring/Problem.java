@@ -1,0 +1,240 @@
+package dev.parley.node.monitoring;
+
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Something that an operator should know.
+ *
+ * @param sinceMs when it began, in milliseconds since 1970
+ * @param reason what was observed, with its figures
+ * @param values the figures by name, for programs that read them
+ */
+public record Problem(Code code, long sinceMs, String reason, Map<String, Long> values) {
+
+  public Problem {
+    values = Map.copyOf(values);
+  }
+
+  /** The severity. */
+  public enum Level {
+    /** The node does not work. */
+    ERROR,
+    /** The node works, but needs attention. */
+    WARNING,
+    /** The problem is temporary or may be intended, or nothing can be done about it. */
+    NOTE;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The kinds of problems, the worst first. Their texts are the same for each occurrence. */
+  public enum Code {
+    STORE_SILENT(
+        Level.ERROR,
+        "The store does not answer",
+        "In a cluster, start the process with the role store. If it runs, or if the node is a single"
+            + " process, see its log. The node resumes by itself when the store answers.",
+        "run/problems#the-node-is-slow-or-does-not-answer"),
+    NOT_WRITABLE(
+        Level.ERROR,
+        "This node takes no messages",
+        "If the disk is full, free some space. Otherwise the node's log says what fails. The node"
+            + " resumes by itself when the cause is gone.",
+        "run/bad-days#the-disk-is-full"),
+    NODE_REMOVED(
+        Level.ERROR,
+        "This node is not in its network",
+        "Tell your users to use another node. If the removal was a mistake, an admin can add this"
+            + " node again. The node resumes by itself when the roster lists it.",
+        "run/second-server#remove-a-server"),
+    NO_CERTIFICATE(
+        Level.ERROR,
+        "HTTPS has no valid certificate",
+        "Nobody can open the node's address until it has one. The first one takes about a"
+            + " minute. If it fails, the cause is listed here too.",
+        "run/problems#the-node-gets-no-certificate"),
+    CERTIFICATE_DNS(
+        Level.WARNING,
+        "DNS prevents a new certificate",
+        "Correct the domain's records at your DNS provider. Then wait for the next attempt,"
+            + " or restart the node to try sooner.",
+        "run/problems#the-node-gets-no-certificate"),
+    CERTIFICATE_PORT(
+        Level.WARNING,
+        "The certificate authority does not reach this node",
+        "Let TCP port 443 through every firewall and router, also that of your hosting"
+            + " provider. Then wait for the next attempt, or restart the node to try sooner.",
+        "run/problems#the-node-gets-no-certificate"),
+    CERTIFICATE_AUTHORITY(
+        Level.WARNING,
+        "The certificate authority issues no certificate",
+        "An outage or a rate limit ends by itself, and the node tries again. Otherwise"
+            + " check domain, https.acme_url, and that this machine can reach the internet.",
+        "run/problems#the-node-gets-no-certificate"),
+    CERTIFICATE_FILES(
+        Level.WARNING,
+        "A certificate file cannot be used",
+        "Correct the file, its permissions or the disk. The node tries again by itself.",
+        "run/problems#the-node-gets-no-certificate"),
+    CERTIFICATE_EXPIRING(
+        Level.WARNING,
+        "The certificate expires soon",
+        "If it is your own, replace its files: the node loads them without a restart."
+            + " Otherwise fix what prevents the renewal, which is listed here too.",
+        "run/problems#the-node-gets-no-certificate"),
+    RECORDS_MISSING(
+        Level.WARNING,
+        "Records that were stored are missing",
+        "Nothing, if the node has peers: they bring them back. Without peers, restore a backup, or"
+            + " accept the loss with `parley repair --accept-loss`.",
+        "run/problems#the-database-is-damaged"),
+    TABLE_DAMAGED(
+        Level.WARNING,
+        "A part of the database is damaged",
+        "Stop the node soon, run `parley repair`, and start it again. Until then, expired messages may"
+            + " stay and keep their space. Check the disk.",
+        "run/problems#the-database-is-damaged"),
+    BACKUP_FAILED(
+        Level.WARNING,
+        "The scheduled backup has failed",
+        "Remove the cause. The node tries again within 15 minutes, and keeps the earlier backups.",
+        "run/data#when-a-backup-fails"),
+    GROUP_FROZEN(
+        Level.WARNING,
+        "A group cannot be changed any more",
+        "If the group was flooded, remove whoever did it, and ask an admin of the group to undo it."
+            + " Otherwise restart the node with a larger heap (-Xmx).",
+        "run/problems#a-group-is-frozen"),
+    DISK_LOW(
+        Level.WARNING,
+        "The disk is nearly full",
+        "Free space or enlarge the disk. The operator's page shows who stores the most.",
+        "run/bad-days#the-disk-is-full"),
+    DISK_FILLING(
+        Level.WARNING,
+        "The disk will be full soon",
+        "Enlarge the disk, or keep messages for fewer days: a setting of a private network, or else"
+            + " store.retention_days on all nodes.",
+        "run/bad-days#the-disk-is-full"),
+    P2P_SILENT(
+        Level.WARNING,
+        "The peer-to-peer part does not answer",
+        "It may only be busy: ask again. If it stays so, see the log. In a cluster, check that the"
+            + " process with the role p2p runs.",
+        "run/problems#the-node-is-slow-or-does-not-answer"),
+    NO_PEERS(
+        Level.WARNING,
+        "This node has lost its network",
+        "Check that the other nodes run, their addresses, and the network and firewall on both"
+            + " sides. The log says why a node cannot be reached.",
+        "run/problems#nodes-do-not-find-each-other"),
+    WRONG_PEER(
+        Level.WARNING,
+        "Somebody else answers for a bootstrap peer",
+        "Ask its operator. If the key was lost, replace the address with the new one.",
+        "run/network#a-bootstrap-node-that-has-lost-its-key"),
+    CLOCK_DIFFERS(
+        Level.WARNING,
+        "The clocks of the nodes differ",
+        "Run a time service on this machine, such as systemd-timesyncd or chrony.",
+        "run/problems#the-clock-is-wrong"),
+    CLOCK_UNCONFIRMED(
+        Level.WARNING,
+        "The clock has jumped",
+        "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
+        "run/problems#the-clock-is-wrong"),
+    SYNC_FAILING(
+        Level.WARNING,
+        "Some records cannot be synced",
+        "Look at the health and the log of the node that is named: its disk may be full or damaged."
+            + " Records that can be read are still synced.",
+        "run/problems#a-node-lags-behind"),
+    FILES_PAUSED(
+        Level.WARNING,
+        "Files are not fetched from other nodes",
+        "Free space or enlarge the disk, until a tenth of it is free. The node then fetches the"
+            + " missing files by itself.",
+        "run/problems#files-are-missing"),
+    PEERS_DIFFER(
+        Level.WARNING,
+        "No peer holds the same records",
+        "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
+            + " of the two is too slow.",
+        "run/problems#a-node-lags-behind"),
+    PEERS_SILENT(
+        Level.WARNING,
+        "No peer answers comparisons",
+        "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
+        "run/problems#a-node-lags-behind"),
+    OVERLOADED(
+        Level.WARNING,
+        "The node has too much to do",
+        "Give it more memory, cores or a faster disk, or let clients use other nodes too.",
+        "run/capacity#the-node-is-overloaded"),
+    LIMITS(
+        Level.WARNING,
+        "Clients run into limits",
+        "If they are your users, raise http.connections and http.limits. Else nothing: the limits do"
+            + " their work.",
+        "run/capacity#clients-run-into-limits"),
+    INTERNAL_ERRORS(
+        Level.WARNING,
+        "Requests failed by a fault of the node",
+        "This is a bug. Please report it, with the report of this page and the node's log.",
+        "run/problems#report-a-bug"),
+    CATCHING_UP(
+        Level.NOTE,
+        "The node is still fetching messages",
+        "Wait. Some messages may be missing until it is done.",
+        "run/problems#a-node-lags-behind"),
+    FORGED_RECORDS(
+        Level.NOTE,
+        "A peer sends forged records",
+        "Nothing: they are refused, and a peer that continues is banned.",
+        "run/network#block-a-node-or-a-user"),
+    OPEN_TO_STRANGERS(
+        Level.NOTE,
+        "Any node may join",
+        "Make the network private, or list the peer ids of your nodes in p2p.allow_peers, unless a"
+            + " firewall keeps others out.",
+        "run/network#what-a-stranger-can-do");
+
+    private final Level level;
+    private final String title;
+    private final String remedy;
+    private final String help;
+
+    Code(Level level, String title, String remedy, String help) {
+      this.level = level;
+      this.title = title;
+      this.remedy = remedy;
+      this.help = help;
+    }
+
+    public Level level() {
+      return level;
+    }
+
+    public String title() {
+      return title;
+    }
+
+    public String remedy() {
+      return remedy;
+    }
+
+    /** The page of the documentation that explains it. */
+    public String help() {
+      return "/docs/" + help;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}

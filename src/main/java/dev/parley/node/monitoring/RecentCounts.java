@@ -1,0 +1,62 @@
+package dev.parley.node.monitoring;
+
+import dev.parley.node.http.server.Incidents;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/** How much counters have grown in the last ten minutes. */
+final class RecentCounts {
+
+  static final long WINDOW_MS = TimeUnit.MINUTES.toMillis(10);
+  private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
+
+  private static final long SAMPLE_MS = TimeUnit.SECONDS.toMillis(10);
+
+  private final Deque<Observation> samples = new ArrayDeque<>();
+  private Observation last;
+
+  void add(Observation now) {
+    if (last != null && now.nowMs() < last.nowMs()) {
+      // The clock was set back.
+      samples.clear();
+    }
+    last = now;
+    if (samples.isEmpty() || now.nowMs() - samples.getLast().nowMs() >= SAMPLE_MS) {
+      samples.add(now);
+    }
+    while (now.nowMs() - samples.getFirst().nowMs() > WINDOW_MS) {
+      samples.remove();
+    }
+  }
+
+  long incidents(ToLongFunction<Incidents> which) {
+    return grown(observation -> which.applyAsLong(observation.incidents()));
+  }
+
+  long forgedRecords() {
+    return grown(observation -> observation.network().sync().refused());
+  }
+
+  /** The growth of a counter, never negative: counters are reset when their component restarts. */
+  private long grown(ToLongFunction<Observation> counter) {
+    long first = counter.applyAsLong(samples.getFirst());
+    return Math.max(0, counter.applyAsLong(last) - first);
+  }
+
+  /** Messages stored in the last minute; null in the first minute. */
+  Long messagesPerMinute() {
+    Observation before = null;
+    for (Observation sample : samples) {
+      if (last.nowMs() - sample.nowMs() >= MINUTE_MS) {
+        before = sample;
+      }
+    }
+    if (before == null) {
+      return null;
+    }
+    long messages = Math.max(0, last.condition().messages() - before.condition().messages());
+    return messages * MINUTE_MS / (last.nowMs() - before.nowMs());
+  }
+}

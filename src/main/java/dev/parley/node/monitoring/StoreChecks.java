@@ -1,0 +1,108 @@
+package dev.parley.node.monitoring;
+
+import dev.parley.base.Sizes;
+import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.http.server.Incidents;
+import dev.parley.node.monitoring.Problem.Code;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Looks for problems of the store and of the HTTP server. */
+final class StoreChecks {
+
+  private static final long SOON_MS = TimeUnit.DAYS.toMillis(30);
+
+  /** Half of the writer's queue. */
+  private static final int MANY_QUEUED = 8_192;
+
+  /** Fewer rate-limited requests are normal: a single client may hit its limit. */
+  private static final int MANY_LIMITED = 100;
+
+  private StoreChecks() {}
+
+  static void disk(Observation now, Long fullInMs, List<Finding> found) {
+    StoreCondition condition = now.condition();
+    if (condition.equals(StoreCondition.UNKNOWN)) {
+      found.add(Finding.of(Code.STORE_SILENT, "The node can neither read nor write messages."));
+      return;
+    }
+    long free = condition.freeBytes();
+    long low = condition.lowFreeBytes();
+    long min = condition.minFreeBytes();
+    if (!condition.refusal().isEmpty()) {
+      String reason =
+          free < min
+              ? "The disk of the data directory is nearly full: %s are free, and %s must be."
+                  .formatted(Sizes.text(free), Sizes.text(min))
+              : sentence(condition.refusal());
+      found.add(Finding.of(Code.NOT_WRITABLE, reason));
+      return;
+    }
+    if (free > 0 && free < low) {
+      found.add(
+          new Finding(
+              Code.DISK_LOW,
+              "%s are free. Below %s, photos and files are refused, and below %s all messages."
+                  .formatted(Sizes.text(free), Sizes.text(low), Sizes.text(min)),
+              Map.of("free", free, "low_free", low, "min_free", min)));
+    } else if (fullInMs != null && fullInMs < SOON_MS) {
+      found.add(
+          new Finding(
+              Code.DISK_FILLING,
+              "%s are free, and used up in %s at the present rate."
+                  .formatted(Sizes.text(free), HumanFormat.time(fullInMs)),
+              Map.of("free", free, "full_in_ms", fullInMs)));
+    }
+  }
+
+  static void load(Observation now, RecentCounts counts, List<Finding> found) {
+    long overloaded = counts.incidents(Incidents::overloaded);
+    int queued = now.store() == null ? 0 : now.store().queued();
+    if (overloaded > 0 || queued > MANY_QUEUED) {
+      found.add(
+          new Finding(
+              Code.OVERLOADED,
+              "%s refused in the last ten minutes; %s for the disk now."
+                  .formatted(
+                      HumanFormat.count(overloaded, "request") + was(overloaded),
+                      HumanFormat.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
+              Map.of("requests", overloaded)));
+    }
+    long internal = counts.incidents(Incidents::internal);
+    if (internal > 0) {
+      found.add(
+          new Finding(
+              Code.INTERNAL_ERRORS,
+              HumanFormat.count(internal, "request") + " failed in the last ten minutes.",
+              Map.of("requests", internal)));
+    }
+    long limited = counts.incidents(Incidents::limited);
+    long connections = counts.incidents(Incidents::connections);
+    if (limited > MANY_LIMITED || connections > 0) {
+      found.add(
+          new Finding(
+              Code.LIMITS,
+              "In the last ten minutes, %s came too fast, and %s closed for new ones."
+                  .formatted(
+                      HumanFormat.count(limited, "request"),
+                      HumanFormat.count(connections, "connection") + was(connections)),
+              Map.of("requests", limited, "connections", connections)));
+    }
+  }
+
+  static void warnings(List<Warning> warnings, List<Finding> found) {
+    for (Warning warning : warnings) {
+      found.add(Finding.of(Code.valueOf(warning.code().name()), sentence(warning.detail())));
+    }
+  }
+
+  private static String was(long count) {
+    return count == 1 ? " was" : " were";
+  }
+
+  static String sentence(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
+  }
+}

@@ -1,0 +1,265 @@
+package dev.parley.node.peers;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.PeerInfo;
+import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.request.MessageBudget;
+import dev.parley.libp2p.request.RequestOptions;
+import dev.parley.libp2p.request.Requests;
+import dev.parley.node.pool.Pool;
+import dev.parley.node.pool.PoolOptions;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.security.MessageDigest;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the peers that know the pool's secret, and carries requests between them. libp2p has
+ * authenticated and encrypted the connection. A proof names its sender and its receiver, so it is
+ * of no use to any other peer. Only the methods of {@link Pool} may be called outside the loop.
+ */
+public final class PoolLink implements Pool, PeerListener {
+
+  public static final String PROOF_PROTOCOL = "/parley/pool-proof/1.0.0";
+  public static final String PROTOCOL = "/parley/pool/1.0.0";
+
+  private static final Logger LOG = LoggerFactory.getLogger(PoolLink.class);
+  private static final long TICK_MILLIS = 1_000;
+  private static final int MAX_IN_FLIGHT = 32;
+  private static final int MAX_WAITING = 4_096;
+  private static final RequestOptions REQUESTS =
+      RequestOptions.DEFAULT.withMaxLength(256 * 1024).withTimeoutMillis(5_000).withMaxPending(1);
+  private static final RequestOptions PROOFS = REQUESTS.withMaxLength(32);
+
+  private record Service(UnaryOperator<JsonObject> answer, Runnable onJoin) {}
+
+  private record Waiting(Buffer request, Promise<JsonObject> answer) {}
+
+  private final Vertx vertx;
+  private final Host host;
+  private final PoolOptions options;
+  private final Map<Topic, Service> services = new ConcurrentHashMap<>();
+  private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
+
+  /** The connected peers whose requests are answered. */
+  private final Set<PeerId> proven = new HashSet<>();
+
+  /** The connected peers to which requests are sent. */
+  private final Map<PeerId, Member> members = new HashMap<>();
+
+  /** The connected peers that are being asked for their proof, or have another secret. */
+  private final Set<PeerId> asked = new HashSet<>();
+
+  /** Null until the link has started. */
+  private Loop.Timer timer;
+
+  /** Must be called before the host listens. */
+  public PoolLink(Vertx vertx, Host host, PoolOptions options) {
+    this.vertx = vertx;
+    this.host = host;
+    this.options = options;
+    host.handle(PROOF_PROTOCOL, new StreamLimits(2, 2), this::serveProof);
+    host.handle(PROTOCOL, new StreamLimits(4 * MAX_IN_FLIGHT, 4 * MAX_IN_FLIGHT), this::serve);
+    host.addListener(this);
+  }
+
+  /** Begins to look for the pool's nodes. All topics must be served by now. */
+  public void start() {
+    timer = host.loop().every(TICK_MILLIS, this::greetAll);
+    greetAll();
+  }
+
+  public void close() {
+    if (timer != null) {
+      timer.cancel();
+    }
+    host.removeListener(this);
+  }
+
+  @Override
+  public void identified(Connection connection, PeerInfo info) {
+    if (info.speaks(PROOF_PROTOCOL)) {
+      greet(connection.remotePeer());
+    }
+  }
+
+  @Override
+  public void disconnected(PeerId peer) {
+    proven.remove(peer);
+    asked.remove(peer);
+    Member member = members.get(peer);
+    if (member != null) {
+      member.drop("the connection has ended");
+    }
+  }
+
+  private void greetAll() {
+    for (Connection connection : List.copyOf(host.connections())) {
+      if (connection.info() != null) {
+        identified(connection, connection.info());
+      }
+    }
+  }
+
+  private void greet(PeerId peer) {
+    if (timer == null || members.containsKey(peer) || !asked.add(peer)) {
+      return;
+    }
+    Requests.request(host, peer, PROOF_PROTOCOL, proof(host.peerId(), peer), PROOFS)
+        .onSuccess(answer -> greeted(peer, answer))
+        .onFailure(failure -> asked.remove(peer));
+  }
+
+  private void greeted(PeerId peer, Buffer answer) {
+    if (!isProof(peer, answer)) {
+      LOG.info("the node {} has another http.pool_secret, so it is not in this pool", peer);
+      return;
+    }
+    asked.remove(peer);
+    members.put(peer, new Member(peer));
+    LOG.info("the node {} is in this pool", peer);
+    services.values().forEach(service -> service.onJoin().run());
+  }
+
+  private void serveProof(Stream stream) {
+    PeerId peer = stream.connection().remotePeer();
+    Requests.answer(stream, host.loop(), PROOFS, budget, proof -> answerProof(peer, proof));
+  }
+
+  private Future<Buffer> answerProof(PeerId peer, Buffer proof) {
+    if (timer == null) {
+      return Future.failedFuture("the node is starting");
+    }
+    if (!isProof(peer, proof)) {
+      return Future.succeededFuture(Buffer.buffer());
+    }
+    proven.add(peer);
+    greet(peer);
+    return Future.succeededFuture(proof(host.peerId(), peer));
+  }
+
+  private Buffer proof(PeerId from, PeerId to) {
+    return Buffer.buffer(options.derive("proof " + from + " " + to));
+  }
+
+  private boolean isProof(PeerId from, Buffer given) {
+    return MessageDigest.isEqual(proof(from, host.peerId()).getBytes(), given.getBytes());
+  }
+
+  /** The limits of streams and of their length bound the memory. */
+  private void serve(Stream stream) {
+    if (proven.contains(stream.connection().remotePeer())) {
+      Requests.answer(stream, host.loop(), REQUESTS, budget, this::answer);
+    } else {
+      stream.reset();
+    }
+  }
+
+  /** A topic that this node does not serve, or does not know, gets an empty answer. */
+  private Future<Buffer> answer(Buffer bytes) {
+    try {
+      JsonObject request = bytes.toJsonObject();
+      JsonObject answer =
+          services.entrySet().stream()
+              .filter(entry -> entry.getKey().name().equals(request.getString("topic")))
+              .findAny()
+              .map(entry -> entry.getValue().answer().apply(request.getJsonObject("body")))
+              .orElseGet(JsonObject::new);
+      return Future.succeededFuture(answer.toBuffer());
+    } catch (RuntimeException malformed) {
+      return Future.failedFuture(malformed);
+    }
+  }
+
+  @Override
+  public void serve(Topic topic, UnaryOperator<JsonObject> answer, Runnable onJoin) {
+    services.put(topic, new Service(answer, onJoin));
+  }
+
+  @Override
+  public Future<List<JsonObject>> tellAll(Topic topic, JsonObject request) {
+    Buffer bytes = new JsonObject().put("topic", topic.name()).put("body", request).toBuffer();
+    Context caller = vertx.getOrCreateContext();
+    Promise<List<JsonObject>> answers = Promise.promise();
+    host.loop()
+        .execute(
+            () -> askAll(bytes).onSuccess(all -> caller.runOnContext(on -> answers.complete(all))));
+    return answers.future();
+  }
+
+  private Future<List<JsonObject>> askAll(Buffer request) {
+    List<Future<JsonObject>> answers =
+        List.copyOf(members.values()).stream().map(member -> member.ask(request)).toList();
+    return Future.all(answers)
+        .map(all -> answers.stream().map(Future::result).filter(Objects::nonNull).toList());
+  }
+
+  /** A node of the pool. After any failure it is dropped, and gets all state again later. */
+  private final class Member {
+
+    private final PeerId peer;
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private int inFlight;
+
+    Member(PeerId peer) {
+      this.peer = peer;
+    }
+
+    /** The result is null if there is no answer. */
+    Future<JsonObject> ask(Buffer request) {
+      Promise<JsonObject> answer = Promise.promise();
+      waiting.add(new Waiting(request, answer));
+      if (waiting.size() > MAX_WAITING) {
+        drop("it is too slow");
+      }
+      sendNext();
+      return answer.future();
+    }
+
+    private void sendNext() {
+      if (inFlight == MAX_IN_FLIGHT || waiting.isEmpty()) {
+        return;
+      }
+      inFlight++;
+      Waiting next = waiting.remove();
+      Requests.request(host, peer, PROTOCOL, next.request(), REQUESTS)
+          .map(Buffer::toJsonObject)
+          .onFailure(failure -> drop(failure.getMessage()))
+          .onComplete(
+              done -> {
+                inFlight--;
+                next.answer().complete(done.result());
+                sendNext();
+              });
+    }
+
+    void drop(String reason) {
+      if (members.remove(peer, this)) {
+        LOG.info("the node {} has left this pool: {}", peer, reason);
+      }
+      while (!waiting.isEmpty()) {
+        waiting.remove().answer().complete();
+      }
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.parley.node.pool;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The other nodes behind the same load balancer. They share the state that is no record, and that
+ * the rest of the network must not see. Thread-safe.
+ */
+public interface Pool {
+
+  /** For a node that shares nothing. */
+  Pool NONE =
+      new Pool() {
+        @Override
+        public void serve(Topic topic, UnaryOperator<JsonObject> answer, Runnable onJoin) {}
+
+        @Override
+        public Future<List<JsonObject>> tellAll(Topic topic, JsonObject request) {
+          return Future.succeededFuture(List.of());
+        }
+      };
+
+  /** What a request is about. The names are sent. */
+  enum Topic {
+    MAILBOX,
+    SUBSCRIPTIONS,
+    NOTIFICATION
+  }
+
+  /**
+   * Answers the requests of a topic. Both functions may run on any event loop.
+   *
+   * @param onJoin called when a node is reached that may have missed requests
+   */
+  void serve(Topic topic, UnaryOperator<JsonObject> answer, Runnable onJoin);
+
+  /**
+   * Sends a request to all nodes that are reached now. The future has the answers that came in
+   * time. It completes on the caller's context, and never fails.
+   */
+  Future<List<JsonObject>> tellAll(Topic topic, JsonObject request);
+}

@@ -1,0 +1,45 @@
+package dev.parley.node.pool;
+
+import dev.parley.base.Hmac;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * Options of a node behind a load balancer.
+ *
+ * @param drain how long a stopping node still serves after it has told the balancer; may be zero
+ * @param secret what all nodes behind the balancer know, and no other node; null for none
+ */
+public record PoolOptions(Duration drain, String secret) {
+
+  public static final PoolOptions NONE = new PoolOptions(Duration.ZERO, null);
+
+  /** A peer can test guesses against the proof that it gets, so the secret must be long. */
+  public static final int MIN_SECRET_CHARS = 32;
+
+  public PoolOptions {
+    if (drain.isNegative()) {
+      throw new IllegalArgumentException("drain must not be negative");
+    }
+    if (secret != null && secret.length() < MIN_SECRET_CHARS) {
+      throw new IllegalArgumentException("secret must have " + MIN_SECRET_CHARS + " characters");
+    }
+  }
+
+  /** Whether the node is behind a load balancer. */
+  public boolean isOn() {
+    return !drain.isZero() || secret != null;
+  }
+
+  /** Derives 32 bytes from the secret, which must not be null. */
+  public byte[] derive(String purpose) {
+    return Hmac.sha256(
+        secret.getBytes(StandardCharsets.UTF_8),
+        ("parley/pool/1 " + purpose).getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public String toString() {
+    return "PoolOptions[drain=" + drain + (secret == null ? "]" : ", with a secret]");
+  }
+}

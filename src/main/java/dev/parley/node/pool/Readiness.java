@@ -1,0 +1,77 @@
+package dev.parley.node.pool;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Whether a load balancer should send requests to this node. A balancer with health checks learns
+ * it from the probe. One without them learns it from refusals, and tries the next node.
+ * Thread-safe.
+ */
+public final class Readiness {
+
+  /** In this time, peers fetch the last records and pieces that only this node has. */
+  private static final long CLOSING_MS = 1_000;
+
+  private enum State {
+    CATCHING_UP,
+    READY,
+    /** Not ready, but it still serves. */
+    DRAINING,
+    CLOSING
+  }
+
+  private final PoolOptions options;
+  private final AtomicReference<State> state;
+  private Future<Void> drained;
+
+  public Readiness(PoolOptions options) {
+    this.options = options;
+    state = new AtomicReference<>(options.isOn() ? State.CATCHING_UP : State.READY);
+  }
+
+  public boolean isReady() {
+    return state.get() == State.READY;
+  }
+
+  public boolean isCatchingUp() {
+    return state.get() == State.CATCHING_UP;
+  }
+
+  public void caughtUp() {
+    state.compareAndSet(State.CATCHING_UP, State.READY);
+  }
+
+  /**
+   * Why a request is refused; null if it is not. Only requests that came through a proxy are
+   * refused, so that the operator can still ask the node directly.
+   */
+  public String refusal(HttpServerRequest request) {
+    String reason =
+        switch (state.get()) {
+          case READY, DRAINING -> null;
+          case CATCHING_UP -> "this node is catching up with the others: try again";
+          case CLOSING -> "this node is stopping: try again";
+        };
+    return reason != null && request.headers().contains("x-forwarded-for") ? reason : null;
+  }
+
+  /** Stops being ready. The future completes when the node may close its port. */
+  public synchronized Future<Void> drain(Vertx vertx) {
+    if (drained == null) {
+      boolean drains = !options.drain().isZero();
+      drained =
+          drains && state.compareAndSet(State.READY, State.DRAINING)
+              ? vertx.timer(options.drain().toMillis()).compose(waited -> close(vertx))
+              : Future.succeededFuture();
+    }
+    return drained;
+  }
+
+  private Future<Void> close(Vertx vertx) {
+    state.set(State.CLOSING);
+    return vertx.timer(CLOSING_MS);
+  }
+}

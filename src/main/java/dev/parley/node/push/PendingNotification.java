@@ -1,0 +1,48 @@
+package dev.parley.node.push;
+
+import dev.parley.node.bus.News;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A user's news while it waits for the store's decision: the latest of each chat. */
+final class PendingNotification {
+
+  /** A flood of messages from strangers can reach this limit; then another batch begins. */
+  private static final int MAX_CHATS = 64;
+
+  final Address user;
+
+  private final Map<Hash, News> chats = new HashMap<>();
+  private final Set<Hash> waited = new HashSet<>();
+
+  PendingNotification(Address user) {
+    this.user = user;
+  }
+
+  /**
+   * @param hasWaited whether the user has had the time to read it
+   */
+  void add(News news, boolean hasWaited) {
+    chats.merge(news.chat(), news, (old, next) -> old.hlc() > next.hlc() ? old : next);
+    if (hasWaited) {
+      waited.add(news.chat());
+    }
+  }
+
+  boolean hasWaited(News news) {
+    return waited.contains(news.chat());
+  }
+
+  boolean isFull() {
+    return chats.size() >= MAX_CHATS;
+  }
+
+  List<News> news() {
+    return List.copyOf(chats.values());
+  }
+}

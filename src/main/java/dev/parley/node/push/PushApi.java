@@ -1,0 +1,128 @@
+package dev.parley.node.push;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.News;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.ClientIp;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.node.http.server.SmallBody;
+import dev.parley.node.push.Subscriptions.TooMany;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.codec.JsonWriter;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Endpoints with which browsers ask for notifications by Web Push. */
+public final class PushApi {
+
+  private final InstantSource clock;
+  private final WebPush push;
+  private final SharedSubscriptions shared;
+  private final Authenticator authenticator;
+  private final ClientIp clientIp;
+
+  public PushApi(
+      WebPush push,
+      SharedSubscriptions shared,
+      InstantSource clock,
+      Authenticator authenticator,
+      ClientIp clientIp) {
+    this.clock = clock;
+    this.push = push;
+    this.shared = shared;
+    this.authenticator = authenticator;
+    this.clientIp = clientIp;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.SUBSCRIPTIONS, this::list);
+    actions.put(Endpoint.SUBSCRIBE, this::add);
+    actions.put(Endpoint.MUTE, this::mute);
+    actions.put(Endpoint.UNSUBSCRIBE, this::remove);
+  }
+
+  private Address user(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    if (!push.isOn()) {
+      throw HttpError.because(ErrorCode.UNAVAILABLE, "this node sends no notifications");
+    }
+    return call.credentials().user();
+  }
+
+  private void list(HttpCall call) {
+    Address user = user(call);
+    JsonWriter json = new JsonWriter(512).object().field("key", push.key().publicKey());
+    json.name("subscriptions").array();
+    for (Subscription one : push.subscriptions().of(user)) {
+      json.object().field("id", one.id()).field("host", one.host()).end();
+    }
+    json.endArray().name("news").array();
+    Mutes mutes = push.subscriptions().mutes(user);
+    for (News news : push.subscriptions().news(user).list()) {
+      if (!mutes.silences(news, clock.millis())) {
+        write(news, json);
+      }
+    }
+    call.answer(200, json.endArray().end());
+  }
+
+  private static void write(News news, JsonWriter json) {
+    json.object().field("chat_id", news.chat()).name("hlc").decimal(news.hlc());
+    if (news.inDialog()) {
+      json.field("peer", news.author());
+    }
+    if (!news.invites()) {
+      json.field("msg_id", news.id());
+    }
+    json.end();
+  }
+
+  private void mute(HttpCall call) {
+    Address user = user(call);
+    Mutes mutes = Mutes.fromJson(call.body());
+    try {
+      if (!push.subscriptions().mute(user, mutes)) {
+        throw HttpError.because(ErrorCode.NOT_FOUND, "you have no subscription at this node");
+      }
+    } catch (TooMany full) {
+      throw HttpError.tooManySubscriptions(full.getMessage());
+    }
+    answerShared(call, new JsonWriter(32).object().field("entries", mutes.size()).end());
+  }
+
+  private void add(HttpCall call) {
+    Address user = user(call);
+    String endpoint = SmallBody.text(call, "endpoint");
+    Object ip = clientIp.of(call.request());
+    ClientNetwork network = ClientNetwork.of(clientIp.address(call.request()));
+    try {
+      long nowMs = clock.millis();
+      answer(call, push.subscriptions().add(user, endpoint, ip, network, nowMs).id());
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(malformed);
+    } catch (TooMany full) {
+      throw HttpError.tooManySubscriptions(full.getMessage());
+    }
+  }
+
+  private void remove(HttpCall call) {
+    if (!push.subscriptions().remove(user(call), call.parameter())) {
+      throw HttpError.because(ErrorCode.NOT_FOUND, "you have no subscription with this id");
+    }
+    answer(call, call.parameter());
+  }
+
+  private void answer(HttpCall call, String id) {
+    answerShared(call, new JsonWriter(64).object().field("id", id).end());
+  }
+
+  /** The browser's next request may reach another node of the pool. */
+  private void answerShared(HttpCall call, JsonWriter json) {
+    call.then(shared.share(call.credentials().user()), told -> call.answer(200, json));
+  }
+}

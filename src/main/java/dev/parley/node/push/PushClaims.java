@@ -1,0 +1,138 @@
+package dev.parley.node.push;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.node.bus.News;
+import dev.parley.node.pool.Pool;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.clock.Hlc;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Decides which node of a pool sends a push. Every node sees every message, and asks the others
+ * before it sends. A node objects if it has sent that push, or is asking too and goes first. A dead
+ * node cannot object, so no leader has to be replaced. Thread-safe.
+ */
+final class PushClaims {
+
+  /** An older push may be sent again by a node that gets its message late. */
+  private static final int MAX_REMEMBERED = 20_000;
+
+  enum Verdict {
+    SEND,
+    /** Another node sends it. */
+    TAKEN,
+    /** The user has an event stream at another node, and may read the message there. */
+    ONLINE
+  }
+
+  private enum Claim {
+    ASKING,
+    SENT
+  }
+
+  /** Nodes may give one message different stamps, so only an invitation is known by its stamp. */
+  private record Key(Address user, Hash chatOrMessage, long hlc) {
+
+    static Key of(Address user, News news) {
+      return news.invites() ? new Key(user, news.chat(), news.hlc()) : new Key(user, news.id(), 0);
+    }
+  }
+
+  private final String id = UUID.randomUUID().toString();
+  private final Map<Key, Claim> claims = new BoundedMap<>(MAX_REMEMBERED);
+  private final long startedMs;
+  private final Pool pool;
+  private final Subscriptions subscriptions;
+  private final Predicate<Address> isThere;
+
+  PushClaims(Pool pool, Subscriptions subscriptions, Predicate<Address> isThere, long startedMs) {
+    this.startedMs = startedMs;
+    this.pool = pool;
+    this.subscriptions = subscriptions;
+    this.isThere = isThere;
+    pool.serve(Pool.Topic.NOTIFICATION, this::answer, () -> {});
+  }
+
+  /**
+   * @param hasWaited whether the user has had the time to read the message
+   */
+  Future<Verdict> claim(Address user, News news, boolean hasWaited) {
+    Key key = Key.of(user, news);
+    Claim earlier = pool == Pool.NONE ? Claim.SENT : begin(key);
+    if (earlier != null) {
+      // The node that has sent a push also repeats it after an edit.
+      return Future.succeededFuture(earlier == Claim.SENT ? Verdict.SEND : Verdict.TAKEN);
+    }
+    JsonObject request =
+        new JsonObject()
+            .put("node", id)
+            .put("late", isLate(news))
+            .put("user", user.toString())
+            .put("waited", hasWaited)
+            .put("chat", news.chat().toHex())
+            .put("dialog", news.inDialog())
+            .put("author", news.author().toString())
+            .put("id", news.invites() ? null : news.id().toHex())
+            .put("hlc", news.hlc());
+    return pool.tellAll(Pool.Topic.NOTIFICATION, request).map(answers -> end(key, answers));
+  }
+
+  private synchronized Claim begin(Key key) {
+    return claims.putIfAbsent(key, Claim.ASKING);
+  }
+
+  private synchronized Verdict end(Key key, List<JsonObject> answers) {
+    boolean hasYielded = claims.remove(key) == null;
+    if (answers.stream().anyMatch(answer -> answer.containsKey("online"))) {
+      return Verdict.ONLINE;
+    }
+    if (hasYielded || answers.stream().anyMatch(answer -> answer.containsKey("taken"))) {
+      return Verdict.TAKEN;
+    }
+    claims.put(key, Claim.SENT);
+    return Verdict.SEND;
+  }
+
+  private JsonObject answer(JsonObject request) {
+    Address user = Address.parse(request.getString("user"));
+    if (!request.getBoolean("waited") && isThere.test(user)) {
+      return new JsonObject().put("online", true);
+    }
+    String message = request.getString("id");
+    News news =
+        new News(
+            Hash.parse(request.getString("chat")),
+            request.getBoolean("dialog"),
+            Address.parse(request.getString("author")),
+            message == null ? null : Hash.parse(message),
+            request.getLong("hlc"));
+    // The browser may ask this node what the push was about.
+    subscriptions.news(user).add(news);
+    return objects(Key.of(user, news), isLate(news), request)
+        ? new JsonObject().put("taken", true)
+        : new JsonObject();
+  }
+
+  /** Whether the news is from before this node's start, so that it comes by catching up. */
+  private boolean isLate(News news) {
+    return Hlc.physicalMs(news.hlc()) < startedMs;
+  }
+
+  /** A node that was running at the time of the news goes first, and otherwise the lower id. */
+  private synchronized boolean objects(Key key, boolean isLate, JsonObject request) {
+    boolean isOtherLate = request.getBoolean("late");
+    if (isOtherLate && !isLate) {
+      return true;
+    }
+    if (isLate != isOtherLate || request.getString("node").compareTo(id) < 0) {
+      claims.remove(key, Claim.ASKING);
+    }
+    return claims.containsKey(key);
+  }
+}

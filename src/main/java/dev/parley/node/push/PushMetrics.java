@@ -1,0 +1,45 @@
+package dev.parley.node.push;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** Metrics of Web Push. */
+public final class PushMetrics {
+
+  /** The result of sending a notification. */
+  enum Result {
+    /** The push service accepted it. */
+    SENT,
+    /** The browser has no subscription any more. */
+    GONE,
+    /** The push service refused it. */
+    REFUSED,
+    /** The push service was not reached. */
+    UNREACHABLE
+  }
+
+  private final Map<Result, Counter> results = new EnumMap<>(Result.class);
+
+  public PushMetrics(MeterRegistry registry, Subscriptions subscriptions) {
+    Gauge.builder("parley.push.subscriptions", subscriptions, Subscriptions::size)
+        .description("Browsers that get notifications")
+        .strongReference(true)
+        .register(registry);
+    for (Result result : Result.values()) {
+      results.put(
+          result,
+          Counter.builder("parley.push.notifications")
+              .description("Notifications for browsers")
+              .tag("result", result.name().toLowerCase(Locale.ROOT))
+              .register(registry));
+    }
+  }
+
+  void count(Result result) {
+    results.get(result).increment();
+  }
+}

@@ -1,0 +1,103 @@
+package dev.parley.node.push;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.node.pool.Pool;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps the subscriptions and mutes equal at all nodes of a pool. They are copied for one user at a
+ * time, and the later change wins. Thread-safe.
+ */
+public final class SharedSubscriptions {
+
+  /** A request takes no further user above this size. One user has less than 30 KB. */
+  private static final int BATCH_CHARS = 64 * 1024;
+
+  private final Subscriptions subscriptions;
+  private final Pool pool;
+  private final InstantSource clock;
+
+  /**
+   * When the subscriptions of each user were changed, also if none is left. It is not saved: what a
+   * node reads from its file is older than what a running node knows.
+   */
+  private final Map<Address, Long> versions = new BoundedMap<>(2 * Subscriptions.MAX);
+
+  public SharedSubscriptions(Subscriptions subscriptions, Pool pool, InstantSource clock) {
+    this.subscriptions = subscriptions;
+    this.pool = pool;
+    this.clock = clock;
+    pool.serve(Pool.Topic.SUBSCRIPTIONS, this::receive, this::markAll);
+  }
+
+  /** Sends what has changed for a user. Completes when the other nodes have it. */
+  Future<?> share(Address user) {
+    JsonObject state = take(user);
+    return state == null ? Future.succeededFuture() : send(new JsonArray().add(state));
+  }
+
+  /** Sends all other changes, one batch after the other. */
+  Future<?> shareAll() {
+    JsonArray batch = new JsonArray();
+    int chars = 0;
+    for (Address user : subscriptions.unshared()) {
+      JsonObject state = take(user);
+      if (state != null) {
+        batch.add(state);
+        chars += state.encode().length();
+      }
+      if (chars > BATCH_CHARS) {
+        return send(batch).compose(sent -> shareAll());
+      }
+    }
+    return batch.isEmpty() ? Future.succeededFuture() : send(batch);
+  }
+
+  private Future<?> send(JsonArray states) {
+    return pool.tellAll(Pool.Topic.SUBSCRIPTIONS, new JsonObject().put("users", states));
+  }
+
+  private synchronized void markAll() {
+    versions.keySet().forEach(subscriptions::markUnshared);
+    subscriptions.users().forEach(subscriptions::markUnshared);
+  }
+
+  private synchronized JsonObject take(Address user) {
+    Subscriptions.Copy copy = subscriptions.takeUnshared(user);
+    if (copy == null) {
+      return null;
+    }
+    long version = versions.getOrDefault(user, 0L);
+    if (copy.isEdited()) {
+      version = Math.max(version + 1, clock.millis());
+      versions.put(user, version);
+    }
+    return new JsonObject()
+        .put("user", user.toString())
+        .put("version", version)
+        .put("seen", copy.seenMs())
+        .put("lines", new JsonArray(copy.lines()));
+  }
+
+  private synchronized JsonObject receive(JsonObject request) {
+    for (Object item : request.getJsonArray("users")) {
+      JsonObject state = (JsonObject) item;
+      Address user = Address.parse(state.getString("user"));
+      long version = state.getLong("version");
+      long seenMs = state.getLong("seen");
+      long known = versions.getOrDefault(user, 0L);
+      if (version > known || version == known && seenMs > subscriptions.seenMs(user)) {
+        List<String> lines = state.getJsonArray("lines").stream().map(String.class::cast).toList();
+        versions.put(user, version);
+        subscriptions.replace(user, lines);
+      }
+    }
+    return new JsonObject();
+  }
+}

@@ -1,0 +1,123 @@
+package dev.parley.node.push;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
+import dev.parley.protocol.codec.JsonWriter;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.concurrent.TimeUnit;
+import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+
+/**
+ * The key with which a node identifies itself to push services (VAPID, RFC 8292). Browsers bind
+ * their subscriptions to it, so it must survive restarts.
+ */
+public final class VapidKey {
+
+  private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+  private static final String CURVE = "secp256r1";
+  private static final int MAX_FILE_BYTES = 4_096;
+
+  /** The DER encoding of a public P-256 key ends with its uncompressed point. */
+  private static final int POINT_BYTES = 65;
+
+  /** At most 24 hours are allowed. */
+  private static final long VALID_SECONDS = TimeUnit.HOURS.toSeconds(12);
+
+  private final PrivateKey secret;
+  private final String publicKey;
+
+  private VapidKey(PrivateKey secret, String publicKey) {
+    this.secret = secret;
+    this.publicKey = publicKey;
+  }
+
+  /** Blocks on the disk. */
+  static VapidKey loadOrCreate(Path file) throws IOException {
+    try {
+      if (!Files.exists(file)) {
+        SecretFile.create(file, generate().getBytes(StandardCharsets.US_ASCII));
+      }
+      String text = new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII);
+      String[] lines = text.split("\n");
+      if (lines.length != 2 || Base64.getUrlDecoder().decode(lines[1]).length != POINT_BYTES) {
+        throw new Malformed(file + " is damaged");
+      }
+      byte[] secret = Base64.getUrlDecoder().decode(lines[0]);
+      KeyFactory factory = KeyFactory.getInstance("EC");
+      return new VapidKey(factory.generatePrivate(new PKCS8EncodedKeySpec(secret)), lines[1]);
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new Malformed(file + " is damaged: " + e.getMessage());
+    }
+  }
+
+  /** The key that follows from 32 secret bytes, so that several nodes can have the same. */
+  static VapidKey of(byte[] seed) {
+    X9ECParameters curve = CustomNamedCurves.getByName(CURVE);
+    BigInteger scalar =
+        new BigInteger(1, seed).mod(curve.getN().subtract(BigInteger.ONE)).add(BigInteger.ONE);
+    try {
+      AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+      named.init(new ECGenParameterSpec(CURVE));
+      ECPrivateKeySpec secret =
+          new ECPrivateKeySpec(scalar, named.getParameterSpec(ECParameterSpec.class));
+      byte[] point = curve.getG().multiply(scalar).getEncoded(false);
+      return new VapidKey(
+          KeyFactory.getInstance("EC").generatePrivate(secret), BASE64.encodeToString(point));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Generates a key pair as two lines: the private key, then the public key. */
+  private static String generate() throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(new ECGenParameterSpec(CURVE));
+    KeyPair pair = generator.generateKeyPair();
+    byte[] der = pair.getPublic().getEncoded();
+    byte[] point = Arrays.copyOfRange(der, der.length - POINT_BYTES, der.length);
+    return BASE64.encodeToString(pair.getPrivate().getEncoded())
+        + "\n"
+        + BASE64.encodeToString(point);
+  }
+
+  /** The uncompressed point in base64url, as browsers take it. */
+  public String publicKey() {
+    return publicKey;
+  }
+
+  /** The Authorization header for a push service. */
+  String authorize(String host, String contact, long nowMs) throws GeneralSecurityException {
+    JsonWriter header = new JsonWriter(32).object().field("typ", "JWT").field("alg", "ES256").end();
+    JsonWriter claims = new JsonWriter(128).object().field("aud", "https://" + host);
+    claims.field("exp", TimeUnit.MILLISECONDS.toSeconds(nowMs) + VALID_SECONDS);
+    if (!contact.isEmpty()) {
+      claims.field("sub", contact);
+    }
+    String signed =
+        BASE64.encodeToString(header.toBytes())
+            + "."
+            + BASE64.encodeToString(claims.end().toBytes());
+    Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
+    signature.initSign(secret);
+    signature.update(signed.getBytes(StandardCharsets.US_ASCII));
+    return "vapid t=" + signed + "." + BASE64.encodeToString(signature.sign()) + ", k=" + publicKey;
+  }
+}

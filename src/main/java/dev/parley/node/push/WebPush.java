@@ -1,0 +1,47 @@
+package dev.parley.node.push;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.pool.PoolOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the API and {@link PushVerticle} share.
+ *
+ * @param key null if this node sends no notifications
+ */
+public record WebPush(PushOptions options, VapidKey key, Subscriptions subscriptions) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
+
+  /**
+   * Reads key and subscriptions. Blocks on the disk. If that fails, the node runs without Web Push.
+   */
+  public static WebPush load(PushOptions options, PoolOptions pool) {
+    Subscriptions subscriptions = new Subscriptions(new PushServices(options.hosts()));
+    VapidKey key = null;
+    if (options.directory() != null) {
+      Path file = options.directory().resolve("push.key");
+      try {
+        new PushFiles(options.directory()).readInto(subscriptions);
+        key =
+            pool.secret() == null
+                ? VapidKey.loadOrCreate(file)
+                : VapidKey.of(pool.derive("push key"));
+      } catch (IOException | Malformed e) {
+        LOG.warn(
+            "browsers get no notifications: {} or the file `push` beside it cannot be used; delete"
+                + " what is damaged, and restart: {}",
+            file,
+            e.getMessage());
+      }
+    }
+    return new WebPush(options, key, subscriptions);
+  }
+
+  public boolean isOn() {
+    return key != null;
+  }
+}

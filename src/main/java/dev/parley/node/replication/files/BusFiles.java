@@ -1,0 +1,61 @@
+package dev.parley.node.replication.files;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.files.FileRequest;
+import dev.parley.node.bus.files.FileState;
+import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.files.FilesClient;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.records.FileRef;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+
+/** Reaches the node's files over the event bus. For use on one context only. */
+public final class BusFiles implements LocalFiles {
+
+  /** The fetcher and the server limit their requests themselves; each peer adds up to two. */
+  private static final int MAX_IN_FLIGHT = 1_024;
+
+  private final ReaderClient reader;
+  private final FilesClient files;
+
+  public BusFiles(Vertx vertx, Addresses addresses) {
+    reader = new ReaderClient(vertx, addresses, MAX_IN_FLIGHT);
+    files = new FilesClient(vertx, addresses, MAX_IN_FLIGHT);
+  }
+
+  @Override
+  public Future<LiveFile> find(FileRef ref) {
+    return reader.fileOf(new Query.FileOf(ref, null));
+  }
+
+  @Override
+  public Future<LiveFile.Page> page(FileRef after, int limit) {
+    return reader.liveFiles(new Query.LiveFiles(after, limit));
+  }
+
+  @Override
+  public Future<FileState> state(LiveFile file) {
+    return files.state(file);
+  }
+
+  @Override
+  public Future<Bytes> read(LiveFile file, int index) {
+    return files.piece(file, index);
+  }
+
+  @Override
+  public Future<?> write(LiveFile file, int index, Bytes bytes) {
+    return index == FileRequest.LIST
+        ? files.putList(file, bytes)
+        : files.putPiece(file, index, bytes);
+  }
+
+  @Override
+  public Future<Boolean> isDiskLow() {
+    return files.stats().map(FileStats::diskLow);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.parley.node.replication.files;
+
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.files.FileRequest;
+import dev.parley.node.bus.files.FileState;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A file of which some peer has pieces that this node lacks: who has which, and who sends which.
+ */
+final class Download {
+
+  static final int NONE = -2;
+
+  /** After so long, a piece for which a reader waits is also asked of another peer. */
+  static final long TAKEOVER_MILLIS = 2_000;
+
+  private record Claim(Source source, long at) {}
+
+  private final LiveFile file;
+  private final BitSet missing;
+  private final Map<Source, BitSet> offers = new LinkedHashMap<>();
+  private final Map<Integer, Claim> claims = new HashMap<>();
+  private boolean hasList;
+
+  /** Pieces are fetched from here on: a reader is likely to want those after its last one. */
+  private int position;
+
+  Download(LiveFile file, FileState state) {
+    this.file = file;
+    this.missing = state.missing();
+    this.hasList = state.hasList();
+  }
+
+  LiveFile file() {
+    return file;
+  }
+
+  /** Takes note of what the author has uploaded to this node meanwhile. */
+  void update(FileState state) {
+    missing.and(state.missing());
+    hasList |= state.hasList();
+  }
+
+  /** Notes that a peer has the list and these pieces. */
+  void offer(Source source, BitSet pieces) {
+    offers.put(source, pieces);
+  }
+
+  void withdraw(Source source) {
+    offers.remove(source);
+  }
+
+  List<Source> sources() {
+    return List.copyOf(offers.keySet());
+  }
+
+  boolean isOver() {
+    return offers.isEmpty() && claims.isEmpty();
+  }
+
+  /** Whether the peer has anything that is still missing. */
+  boolean needs(Source source) {
+    return !hasList || offers.get(source).intersects(missing);
+  }
+
+  /** Whether the peer has this piece or list, and it is still missing. */
+  boolean needs(Source source, int index) {
+    if (index == FileRequest.LIST) {
+      return !hasList;
+    }
+    return missing.get(index) && offers.get(source).get(index);
+  }
+
+  /** What the peer should send next, the list first; or {@link #NONE}. */
+  int next(Source source) {
+    if (!hasList) {
+      return claims.containsKey(FileRequest.LIST) ? NONE : FileRequest.LIST;
+    }
+    BitSet free = (BitSet) offers.get(source).clone();
+    free.and(missing);
+    claims.keySet().stream().filter(index -> index >= 0).forEach(free::clear);
+    int ahead = free.nextSetBit(position);
+    return free.isEmpty() ? NONE : ahead >= 0 ? ahead : free.nextSetBit(0);
+  }
+
+  /** What the peer should send now so that a reader gets this piece; or {@link #NONE}. */
+  int nextFor(Source source, int wanted, long now) {
+    int index = hasList ? wanted : FileRequest.LIST;
+    Claim claim = claims.get(index);
+    boolean free = claim == null || claim.source() != source && now - claim.at() >= TAKEOVER_MILLIS;
+    if (!free || !needs(source, index)) {
+      return NONE;
+    }
+    position = Math.max(0, wanted);
+    return index;
+  }
+
+  void claim(Source source, int index, long now) {
+    claims.put(index, new Claim(source, now));
+  }
+
+  void release(Source source, int index) {
+    claims.computeIfPresent(index, (same, claim) -> claim.source() == source ? null : claim);
+  }
+
+  void stored(int index) {
+    if (index == FileRequest.LIST) {
+      hasList = true;
+    } else {
+      missing.clear(index);
+    }
+  }
+}

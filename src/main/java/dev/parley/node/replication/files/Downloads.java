@@ -1,0 +1,127 @@
+package dev.parley.node.replication.files;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.bus.Refusal;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.records.FileRef;
+import io.vertx.core.Future;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The downloads that all peers share, with the memory and the disk that they use. */
+final class Downloads {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Downloads.class);
+
+  /**
+   * Pieces on their way, 16 MiB. Beyond it each peer may have one, so none can block the others.
+   */
+  private static final int MAX_IN_FLIGHT = 64;
+
+  /** With more, the oldest wish loses its place at the front, until its reader asks again. */
+  private static final int MAX_WANTED = 64;
+
+  private final LocalFiles files;
+  private final FileInventory inventory;
+  private final Map<FileRef, Download> running = new HashMap<>();
+  private final Set<TransferRequest.Get> wanted =
+      Collections.newSetFromMap(new BoundedMap<>(MAX_WANTED));
+  private int inFlight;
+  private long fetchedBytes;
+  private boolean diskLow;
+
+  Downloads(LocalFiles files, FileInventory inventory) {
+    this.files = files;
+    this.inventory = inventory;
+  }
+
+  long fetchedBytes() {
+    return fetchedBytes;
+  }
+
+  boolean hasRoom() {
+    return inFlight < MAX_IN_FLIGHT;
+  }
+
+  boolean isDiskLow() {
+    return diskLow;
+  }
+
+  void setDiskLow(boolean low) {
+    if (low && !diskLow) {
+      LOG.warn("the disk is nearly full: files are not fetched from peers until there is room");
+    } else if (diskLow && !low) {
+      LOG.info("the disk has room again: files are fetched from peers");
+    }
+    diskLow = low;
+  }
+
+  /** What readers wait for, the oldest first. */
+  Set<TransferRequest.Get> wanted() {
+    return wanted;
+  }
+
+  /** Reads what the node has of a file, and tells the peer's source of the download. */
+  Future<Void> offered(Source source, LiveFile file, BitSet pieces) {
+    return files
+        .state(file)
+        .onSuccess(
+            state -> {
+              Download download = running.get(file.ref());
+              // A record that arrives late may give the file another size.
+              if (download == null || download.file().size() != file.size()) {
+                download = new Download(file, state);
+                running.put(file.ref(), download);
+              }
+              download.update(state);
+              download.offer(source, pieces);
+              source.join(download);
+            })
+        .mapEmpty();
+  }
+
+  void withdraw(Source source, Download download) {
+    download.withdraw(source);
+    removeIfOver(download);
+  }
+
+  void claim(Source source, Download download, int index, long now) {
+    inFlight++;
+    download.claim(source, index, now);
+  }
+
+  /** Checks and stores what a peer has sent. */
+  Future<?> store(Download download, int index, byte[] bytes) {
+    FileRef ref = download.file().ref();
+    return files
+        .write(download.file(), index, Bytes.of(bytes))
+        .onSuccess(
+            stored -> {
+              fetchedBytes += bytes.length;
+              download.stored(index);
+              wanted.remove(new TransferRequest.Get(ref, index));
+              inventory.progress(ref);
+            })
+        .onFailure(cause -> setDiskLow(diskLow || Refusal.of(cause) == Refusal.DISK_LOW));
+  }
+
+  /** Ends a claim. If the piece is still missing, another peer may send it now. */
+  void release(Source source, Download download, int index) {
+    inFlight--;
+    download.release(source, index);
+    removeIfOver(download);
+    download.sources().forEach(Source::wake);
+  }
+
+  private void removeIfOver(Download download) {
+    if (download.isOver()) {
+      running.remove(download.file().ref(), download);
+    }
+  }
+}

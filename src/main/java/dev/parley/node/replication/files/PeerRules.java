@@ -1,0 +1,62 @@
+package dev.parley.node.replication.files;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.bus.LiveFile;
+import dev.parley.node.replication.verification.PeerByteLimit;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * When a peer may be asked for pieces. A new connection changes neither its penalty nor its debt.
+ */
+final class PeerRules {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerRules.class);
+
+  static final long PENALTY_MILLIS = 600_000;
+
+  private static final int MAX_PEERS = 4_096;
+
+  private final Loop loop;
+  private final PeerByteLimit limit;
+  private final Map<PeerId, Long> penalizedUntil = new BoundedMap<>(MAX_PEERS);
+  private long wrongPieces;
+
+  PeerRules(Loop loop, PeerByteLimit limit) {
+    this.loop = loop;
+    this.limit = limit;
+  }
+
+  long wrongPieces() {
+    return wrongPieces;
+  }
+
+  /** Nodes check a piece before they send it, so a wrong one is no accident. */
+  void penalize(PeerId peer, LiveFile file) {
+    wrongPieces++;
+    if (penaltyMillis(peer) == 0) {
+      LOG.warn(
+          "{} sent a wrong piece of the file {}: it is not asked for files for {} minutes",
+          peer,
+          file.ref(),
+          PENALTY_MILLIS / 60_000);
+    }
+    penalizedUntil.put(peer, loop.now() + PENALTY_MILLIS);
+  }
+
+  long penaltyMillis(PeerId peer) {
+    return Math.max(0, penalizedUntil.getOrDefault(peer, loop.now()) - loop.now());
+  }
+
+  void charge(PeerId peer, int bytes) {
+    limit.accountOf(peer.toString()).accept(bytes);
+  }
+
+  /** How long the peer is above its limit of bytes. */
+  long debtMillis(PeerId peer) {
+    return limit.debtMillis(peer.toString());
+  }
+}

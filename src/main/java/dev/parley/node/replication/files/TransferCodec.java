@@ -1,0 +1,147 @@
+package dev.parley.node.replication.files;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.files.FileRequest;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.Pieces;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/** The messages of the file protocol. The answer to a {@code Get} is just the bytes, or empty. */
+final class TransferCodec {
+
+  static final String PROTOCOL = "/parley/files/1.0.0";
+
+  /** The most files in one {@code Have}. */
+  static final int MAX_FILES = 64;
+
+  private static final int REF_BYTES = Address.LENGTH + Hash.LENGTH;
+
+  static final int MAX_REQUEST_BYTES = 1 + MAX_FILES * REF_BYTES;
+
+  /** The longest list is as long as a piece. */
+  static final int MAX_ANSWER_BYTES = Pieces.PIECE_BYTES;
+
+  private static final byte HAVE = 0;
+  private static final byte LIST = 1;
+  private static final byte PIECE = 2;
+
+  private TransferCodec() {}
+
+  static byte[] encode(TransferRequest request) {
+    if (request instanceof TransferRequest.Have have) {
+      ByteBuffer out = ByteBuffer.allocate(1 + have.refs().size() * REF_BYTES).put(HAVE);
+      have.refs().forEach(ref -> put(out, ref));
+      return out.array();
+    }
+    TransferRequest.Get get = (TransferRequest.Get) request;
+    if (get.index() == FileRequest.LIST) {
+      return put(ByteBuffer.allocate(1 + REF_BYTES).put(LIST), get.ref()).array();
+    }
+    ByteBuffer out = ByteBuffer.allocate(1 + REF_BYTES + Integer.BYTES).put(PIECE);
+    return put(out, get.ref()).putInt(get.index()).array();
+  }
+
+  private static ByteBuffer put(ByteBuffer out, FileRef ref) {
+    return out.put(ref.author().view()).put(ref.id().view());
+  }
+
+  static TransferRequest decodeRequest(byte[] encoded) {
+    ByteBuffer in = ByteBuffer.wrap(encoded);
+    try {
+      TransferRequest request =
+          switch (in.get()) {
+            case HAVE -> new TransferRequest.Have(refs(in));
+            case LIST -> new TransferRequest.Get(ref(in), FileRequest.LIST);
+            case PIECE -> new TransferRequest.Get(ref(in), index(in));
+            default -> throw new Malformed("a request has an unknown type");
+          };
+      requireEnd(in);
+      return request;
+    } catch (BufferUnderflowException e) {
+      throw new Malformed("a request is cut short");
+    }
+  }
+
+  private static List<FileRef> refs(ByteBuffer in) {
+    List<FileRef> refs = new ArrayList<>();
+    do {
+      refs.add(ref(in));
+    } while (in.hasRemaining() && refs.size() < MAX_FILES);
+    return refs;
+  }
+
+  private static FileRef ref(ByteBuffer in) {
+    return new FileRef(Address.of(bytes(in, Address.LENGTH)), Hash.of(bytes(in, Hash.LENGTH)));
+  }
+
+  private static int index(ByteBuffer in) {
+    int index = in.getInt();
+    if (index < 0 || index >= Pieces.MAX_PIECES) {
+      throw new Malformed("no file has a piece of that index");
+    }
+    return index;
+  }
+
+  /**
+   * The answer to a {@code Have}.
+   *
+   * @param held for each file the indexes of the stored pieces; null without its list
+   */
+  static byte[] encodeHeld(List<BitSet> held) {
+    List<byte[]> bits = held.stream().map(one -> one == null ? null : one.toByteArray()).toList();
+    int length = bits.stream().mapToInt(one -> one == null ? 1 : 3 + one.length).sum();
+    ByteBuffer out = ByteBuffer.allocate(length);
+    for (byte[] one : bits) {
+      if (one == null) {
+        out.put((byte) 0);
+      } else {
+        out.put((byte) 1).putShort((short) one.length).put(one);
+      }
+    }
+    return out.array();
+  }
+
+  static List<BitSet> decodeHeld(byte[] encoded, int files) {
+    ByteBuffer in = ByteBuffer.wrap(encoded);
+    List<BitSet> held = new ArrayList<>();
+    try {
+      while (held.size() < files) {
+        held.add(held(in));
+      }
+    } catch (BufferUnderflowException e) {
+      throw new Malformed("an answer is cut short");
+    }
+    requireEnd(in);
+    return held;
+  }
+
+  private static BitSet held(ByteBuffer in) {
+    byte hasList = in.get();
+    if (hasList == 0) {
+      return null;
+    }
+    int length = Short.toUnsignedInt(in.getShort());
+    if (hasList != 1 || length > Pieces.MAX_PIECES / Byte.SIZE) {
+      throw new Malformed("an answer describes no file");
+    }
+    return BitSet.valueOf(bytes(in, length));
+  }
+
+  private static byte[] bytes(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+
+  private static void requireEnd(ByteBuffer in) {
+    if (in.hasRemaining()) {
+      throw new Malformed("a message is too long");
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/**
- * Rateless set reconciliation (Yang, Gilad and Alizadeh, SIGCOMM 2024): finds the difference of two
- * sets from a number of coded symbols that is proportional to the difference, not to the sets.
- */
-package dev.parley.node.replication.sync.sketch;

@@ -1,2 +1,0 @@
-/** The requests of sync, and the encoding of its frames. */
-package dev.parley.node.replication.sync.wire;

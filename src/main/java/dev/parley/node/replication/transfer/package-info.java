@@ -1,2 +1,0 @@
-/** Fetches the pieces of files that this node lacks from its peers, and serves its own to them. */
-package dev.parley.node.replication.transfer;

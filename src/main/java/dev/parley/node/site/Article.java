@@ -1,0 +1,39 @@
+package dev.parley.node.site;
+
+import java.util.List;
+
+/**
+ * A page of the documentation, with its first heading as the title.
+ *
+ * @param name the path of its file below the directory, without the extension
+ * @param chapter empty for the index
+ * @param html the content, without the shared layout
+ * @param languages the languages in which its examples are offered
+ * @param sections the first one is the page's beginning
+ */
+public record Article(
+    String name,
+    String chapter,
+    String title,
+    String html,
+    List<Language> languages,
+    List<Section> sections) {
+
+  /**
+   * The text below one heading.
+   *
+   * @param level the level of the heading, from 1
+   * @param text the plain text, for the search
+   */
+  public record Section(String anchor, int level, String title, String text) {}
+
+  /**
+   * @param key the words after the fence, with dashes between them
+   */
+  public record Language(String key, String title) {}
+
+  public Article {
+    languages = List.copyOf(languages);
+    sections = List.copyOf(sections);
+  }
+}

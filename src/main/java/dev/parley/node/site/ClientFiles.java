@@ -1,0 +1,91 @@
+package dev.parley.node.site;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The web client: a page and its files, as the build has put them into the jar. A jar that was
+ * built without the client has none.
+ */
+public final class ClientFiles {
+
+  /** The directory of the client's files, whose names contain content hashes. */
+  public static final String DIRECTORY = "/client/";
+
+  private static final String RESOURCES = "/web" + DIRECTORY;
+
+  /**
+   * A strict Content Security Policy, because the page holds keys: only its own scripts run, and
+   * nothing can turn text into HTML. The only Trusted Types policy lets the page set the URL of its
+   * service worker. The page may connect to any HTTPS address, so that it can go on at another
+   * node: a list of the nodes would show them to strangers, and go stale in caches.
+   */
+  static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; "
+          + Page.ANY_NODE
+          + ";"
+          + " img-src 'self' data: blob:; media-src 'self' blob:; manifest-src 'self';"
+          + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+          + " require-trusted-types-for 'script'; trusted-types parley-worker";
+
+  /** The page may ask for the microphone, to record voice messages, and for no other sensor. */
+  static final String PERMISSIONS = "microphone=(self), camera=(), geolocation=()";
+
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "js", "text/javascript; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "json", "application/json",
+          "svg", "image/svg+xml",
+          "png", "image/png",
+          "webmanifest", "application/manifest+json");
+
+  private static final Pattern HASHED = Pattern.compile(".*-[0-9A-Z]{8}\\.\\w+");
+
+  /** The path of the service worker. Browsers request it with the Service-Worker header. */
+  public static final String WORKER = "/worker.js";
+
+  /** A service worker that unregisters itself, for jars without the client. */
+  private static final byte[] NO_WORKER =
+      ("addEventListener('install', () => skipWaiting());"
+              + "addEventListener('activate', event => event.waitUntil(registration.unregister()));")
+          .getBytes(StandardCharsets.US_ASCII);
+
+  private ClientFiles() {}
+
+  /** The page at {@code /} and the files below {@link #DIRECTORY}, by path; empty without them. */
+  static Map<String, Page> load() {
+    Map<String, Page> files = new HashMap<>();
+    files.put(WORKER, Page.worker(NO_WORKER));
+    for (String name : names()) {
+      byte[] content = Resources.bytes(RESOURCES + name);
+      String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+      boolean isHashed = HASHED.matcher(name).matches();
+      files.put(
+          DIRECTORY + name, isHashed ? Page.immutable(type, content) : Page.file(type, content));
+    }
+    if (files.size() > 1) {
+      files.put("/", Page.html(POLICY, Resources.text(RESOURCES + "index.html")));
+      files.put(WORKER, Page.worker(Resources.bytes(RESOURCES + "worker.js")));
+    }
+    return files;
+  }
+
+  /** The URL paths of the page and its files; empty if the jar has no client. */
+  public static List<String> paths() {
+    List<String> names = names();
+    return names.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of("/", WORKER), names.stream().map(DIRECTORY::concat)).toList();
+  }
+
+  private static List<String> names() {
+    return Resources.find(RESOURCES + "files.txt")
+        .map(list -> new String(list, StandardCharsets.UTF_8).lines().toList())
+        .orElse(List.of());
+  }
+}

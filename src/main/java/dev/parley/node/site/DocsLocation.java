@@ -1,0 +1,40 @@
+package dev.parley.node.site;
+
+/**
+ * Where the documentation is served, which decides the form of its links. All links are relative,
+ * since a node may be served below a prefix.
+ */
+public enum DocsLocation {
+
+  /** On a node: the index is {@code /docs}, and a page is {@code /docs/chapter/page}. */
+  NODE {
+    @Override
+    String page(String from, String name) {
+      return file(from, name.equals(Documentation.INDEX) ? "docs" : "docs/" + name);
+    }
+
+    @Override
+    String file(String from, String name) {
+      return (from.contains("/") ? "../../" : "./") + name;
+    }
+  },
+
+  /** In files. */
+  FILES {
+    @Override
+    String page(String from, String name) {
+      return file(from, name + ".html");
+    }
+
+    @Override
+    String file(String from, String name) {
+      return from.contains("/") ? "../" + name : name;
+    }
+  };
+
+  /** The link from one page to another. */
+  abstract String page(String from, String name);
+
+  /** The address of a file, such as the style sheet. */
+  abstract String file(String from, String name);
+}

@@ -1,0 +1,114 @@
+package dev.parley.node.site;
+
+import dev.parley.node.http.server.Gzip;
+import dev.parley.node.http.server.LocalMachine;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * A static file in memory, in plain and compressed form, with its ETags. The {@code StaticHandler}
+ * of vertx-web does not fit: it needs the files on the disk, and opens them on the event loop.
+ */
+public final class Page {
+
+  private static final int MIN_GZIP_BYTES = 1_024;
+  private static final String FILE_POLICY = "default-src 'none'; sandbox";
+
+  /** Where the web client and its service worker may connect. */
+  static final String ANY_NODE = "connect-src 'self' https:";
+
+  /** The same for a page on loopback, whose other nodes may have no certificates. */
+  private static final String ANY_NODE_OR_LOOPBACK = ANY_NODE + " http://127.0.0.1:*";
+
+  /** The Content Security Policy of the service worker. */
+  private static final String WORKER_POLICY = "default-src 'none'; script-src 'self'; " + ANY_NODE;
+
+  static final String SCRIPT = "text/javascript; charset=utf-8";
+  private static final String FOR_MINUTES = "public, max-age=300";
+  private static final String IF_UNCHANGED = "no-cache";
+  private static final String FOR_A_YEAR = "public, max-age=31536000, immutable";
+
+  private final String contentType;
+  private final String policy;
+  private final String caching;
+  private final Buffer plain;
+  private final Buffer gzipped;
+  private final String tag;
+
+  private Page(String contentType, String policy, String caching, byte[] content) {
+    this.contentType = contentType;
+    this.policy = policy;
+    this.caching = caching;
+    this.plain = Buffer.buffer(content);
+    this.gzipped = content.length < MIN_GZIP_BYTES ? null : Gzip.compress(content);
+    this.tag = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
+  }
+
+  static Page html(String policy, String html) {
+    byte[] content = html.getBytes(StandardCharsets.UTF_8);
+    return new Page("text/html; charset=utf-8", policy, IF_UNCHANGED, content);
+  }
+
+  static Page file(String contentType, byte[] content) {
+    return new Page(contentType, FILE_POLICY, FOR_MINUTES, content);
+  }
+
+  /** A service worker with the scope {@code /}. */
+  static Page worker(byte[] content) {
+    return new Page(SCRIPT, WORKER_POLICY, IF_UNCHANGED, content);
+  }
+
+  /** A file that may be cached forever, because its name changes with its content. */
+  static Page immutable(String contentType, byte[] content) {
+    return new Page(contentType, FILE_POLICY, FOR_A_YEAR, content);
+  }
+
+  /** A copy of this page with a piece of its text replaced. */
+  Page replacing(String text, String replacement) {
+    String changed = plain.toString(StandardCharsets.UTF_8).replace(text, replacement);
+    return new Page(contentType, policy, caching, changed.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Sets the headers of the response, and returns its body; null if the client has the page. */
+  public Buffer respondTo(RoutingContext routing) {
+    HttpServerResponse response = routing.response();
+    boolean gzip = gzipped != null && Gzip.isAccepted(routing.request());
+    routing.etag(gzip ? tag + "-gzip" : tag);
+    response.putHeader(HttpHeaders.VARY, "accept-encoding");
+    response.putHeader(HttpHeaders.CACHE_CONTROL, caching);
+    if (policy.equals(WORKER_POLICY)) {
+      response.putHeader("service-worker-allowed", "/");
+    }
+    // Also needed in a 304: browsers replace the headers of their cached copy.
+    response.putHeader("content-security-policy", policyFor(routing.request().authority()));
+    if (policy.equals(ClientFiles.POLICY)) {
+      response.putHeader("permissions-policy", ClientFiles.PERMISSIONS);
+    }
+    if (policy.equals(FILE_POLICY)) {
+      // The API reference is sandboxed, so browsers treat it as another origin.
+      response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
+    }
+    // Whoever broke into the node could have served changed code under the right ETag.
+    boolean startsClient = policy.equals(WORKER_POLICY) || policy.equals(ClientFiles.POLICY);
+    if (!startsClient && routing.isFresh()) {
+      return null;
+    }
+    response.putHeader(HttpHeaders.CONTENT_TYPE, contentType);
+    if (gzip) {
+      response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+    }
+    return gzip ? gzipped : plain;
+  }
+
+  private String policyFor(HostAndPort authority) {
+    boolean isLoopback = authority != null && LocalMachine.isHost(authority.host());
+    return isLoopback ? policy.replace(ANY_NODE, ANY_NODE_OR_LOOPBACK) : policy;
+  }
+}

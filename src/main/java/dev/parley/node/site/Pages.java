@@ -1,0 +1,133 @@
+package dev.parley.node.site;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** All pages and files for browsers, by path. */
+public final class Pages {
+
+  private static final String SCRIPT_PATH = "/api/scalar.js";
+
+  /**
+   * The reference has inline styles, and calls this node only. Its script is large and not ours:
+   * the sandbox stops it from reading the browser storage of this node's other pages.
+   */
+  private static final String REFERENCE_POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
+          + " img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
+          + " base-uri 'none'; form-action 'none'; frame-ancestors 'self';"
+          + " sandbox allow-scripts allow-forms allow-popups allow-popups-to-escape-sandbox"
+          + " allow-downloads";
+
+  private static Map<String, Page> files;
+
+  private final String pageCode;
+  private final Map<String, Page> pages;
+  private final AtomicReference<Future<Map<String, Page>>> articles = new AtomicReference<>();
+  private final AtomicReference<Future<Page>> script = new AtomicReference<>();
+
+  private Pages(String pageCode, Map<String, Page> pages) {
+    this.pageCode = pageCode;
+    this.pages = pages;
+  }
+
+  /**
+   * Reads the files. Documentation and the script of the reference are loaded lazily.
+   *
+   * @param pageCode the secret by which the node recognizes its own sandboxed pages
+   */
+  public static Pages load(String pageCode) {
+    Map<String, Page> pages = new HashMap<>(files());
+    String reference = Resources.text("/web/api.html").replace("PAGE-CODE", pageCode);
+    pages.put("/api", Page.html(REFERENCE_POLICY, reference));
+    return new Pages(pageCode, Map.copyOf(pages));
+  }
+
+  /** A copy whose web client knows that the user's own machine serves it, and not its node. */
+  public Pages selfHosted() {
+    Map<String, Page> marked = new HashMap<>(pages);
+    marked.computeIfPresent(
+        "/", (path, page) -> page.replacing("<html ", "<html data-self-hosted "));
+    return new Pages(pageCode, Map.copyOf(marked));
+  }
+
+  /** The files that all nodes of a process share. */
+  private static synchronized Map<String, Page> files() {
+    if (files == null) {
+      files = readFiles();
+    }
+    return files;
+  }
+
+  private static Map<String, Page> readFiles() {
+    Map<String, Page> pages = new HashMap<>(ClientFiles.load());
+    pages.put("/api/try.js", Page.file(Page.SCRIPT, Resources.bytes("/web/try.js")));
+    pages.put("/docs.js", Page.file(Page.SCRIPT, Resources.bytes("/web/docs.js")));
+    pages.put("/openapi.json", Page.file("application/json", Resources.bytes("/openapi.json")));
+    pages.put(
+        "/style.css", Page.file("text/css; charset=utf-8", Resources.bytes("/web/style.css")));
+    pages.put("/favicon.svg", Page.file("image/svg+xml", Resources.bytes("/web/favicon.svg")));
+    return pages;
+  }
+
+  /** The page at a decoded path, null if there is none. */
+  public Future<Page> find(String path, Vertx vertx) {
+    Page page = pages.get(path);
+    if (page != null) {
+      return Future.succeededFuture(page);
+    }
+    return path.equals(SCRIPT_PATH)
+        ? once(script, vertx, Pages::readScript)
+        : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
+  }
+
+  /** Without the web client, the home page is the documentation. */
+  private static String articlePath(String path) {
+    return path.equals("/") ? "/docs" : path;
+  }
+
+  /**
+   * Computes a value lazily on a worker thread. All event loops share it, and each gets the result
+   * on its own thread.
+   */
+  private static <T> Future<T> once(
+      AtomicReference<Future<T>> made, Vertx vertx, Callable<T> maker) {
+    Future<T> known = made.get();
+    if (known == null) {
+      known = vertx.executeBlocking(maker);
+      made.set(known);
+    }
+    Context context = vertx.getOrCreateContext();
+    Promise<T> here = Promise.promise();
+    known.onComplete(done -> context.runOnContext(turn -> here.handle(done)));
+    return here.future();
+  }
+
+  private static Page readScript() {
+    return Page.file(Page.SCRIPT, Resources.bytes("/web/scalar.js"));
+  }
+
+  private Map<String, Page> renderArticles() {
+    Map<String, Page> rendered = new HashMap<>();
+    List<Article> all = Documentation.load(DocsLocation.NODE);
+    PageLayout layout = new PageLayout(all, DocsLocation.NODE, pageCode);
+    for (int i = 0; i < all.size(); i++) {
+      rendered.put(
+          // The link from the index is "./docs/…".
+          DocsLocation.NODE.page(Documentation.INDEX, all.get(i).name()).substring(1),
+          Page.html(PageLayout.POLICY, layout.page(i)));
+    }
+    rendered.put(
+        "/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, DocsLocation.NODE)));
+    String stories = "/docs/" + Documentation.STORIES;
+    rendered.put(stories, Page.file("application/json", Resources.bytes(stories)));
+    return Map.copyOf(rendered);
+  }
+}

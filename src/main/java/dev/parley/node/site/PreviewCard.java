@@ -1,0 +1,36 @@
+package dev.parley.node.site;
+
+import dev.parley.base.BaseUrl;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
+import java.util.regex.Pattern;
+
+/**
+ * The web client's page for programs that show a card for a pasted link. They need an absolute URL
+ * of its icon. Browsers cannot get that: the service worker and {@code parley verify} expect the
+ * same bytes from every node.
+ */
+final class PreviewCard {
+
+  private static final String ICON = "client/icon-512.png";
+
+  /** Signal calls itself WhatsApp, and iMessage uses the name of Facebook's program. */
+  private static final Pattern PROGRAMS =
+      Pattern.compile("(?i)bot\\b|whatsapp|facebookexternalhit|preview|synapse|mastodon");
+
+  private PreviewCard() {}
+
+  /** Only browsers send {@code Sec-Fetch-Mode}, and the names of some phones end with "bot". */
+  static boolean isWanted(HttpServerRequest request) {
+    String agent = request.getHeader(HttpHeaders.USER_AGENT);
+    return agent != null
+        && request.getHeader("sec-fetch-mode") == null
+        && PROGRAMS.matcher(agent).find();
+  }
+
+  static Page of(Page page, URI base) {
+    String icon = BaseUrl.resolve(base, "/" + ICON).toASCIIString();
+    return page.replacing("content=\"" + ICON, "content=\"" + icon);
+  }
+}

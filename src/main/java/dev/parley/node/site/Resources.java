@@ -1,0 +1,34 @@
+package dev.parley.node.site;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Reads files of the jar. Paths are those below {@code src/main/resources}. */
+public final class Resources {
+
+  /** The build puts Parley's own files here, apart from those of a program that embeds a node. */
+  private static final String OWN = "/dev/parley";
+
+  private Resources() {}
+
+  /** The bytes of a file. Throws if the jar lacks it. */
+  public static byte[] bytes(String path) {
+    return find(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + OWN + path));
+  }
+
+  public static String text(String path) {
+    return new String(bytes(path), StandardCharsets.UTF_8);
+  }
+
+  /** The bytes of a file that may be missing. */
+  static Optional<byte[]> find(String path) {
+    try (InputStream in = Resources.class.getResourceAsStream(OWN + path)) {
+      return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.parley.node.startup;
+
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
+import dev.parley.node.config.Outside;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Comes last, when everything listens. It logs who may use the node, and gives the node's URL to
+ * the list of nodes and to the first link. After a change of the domain, the list keeps the old URL
+ * until the new one works.
+ */
+record AnnouncementPart(
+    Vertx vertx, NodeOptions options, StorePart store, P2pPart p2p, HttpPart http)
+    implements NodePart {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AnnouncementPart.class);
+
+  @Override
+  public Future<?> start(Closers closers) {
+    if (!options.roles().isEmpty()) {
+      AccessNotice.of(store.membership()).writeTo(LOG);
+    }
+    return announceUrl().onSuccess(announced -> http.becomeReady());
+  }
+
+  private Future<Void> announceUrl() {
+    if (!store.membership().isPrivate()) {
+      p2p.announce(null);
+      return Future.succeededFuture();
+    }
+    boolean isKnown = http.port() > 0 || http.httpsPort() > 0 || options.membership().url() != null;
+    int port = options.roles().contains(NodeRole.HTTP) ? http.port() : options.http().port();
+    return vertx
+        .executeBlocking(() -> Outside.url(options, port, http.httpsPort()))
+        .onSuccess(
+            found -> http.urlWorks().onSuccess(works -> p2p.announce(isKnown ? found : null)))
+        .compose(store::renewFirstLink);
+  }
+}

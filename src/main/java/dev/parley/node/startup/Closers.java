@@ -1,0 +1,66 @@
+package dev.parley.node.startup;
+
+import dev.parley.base.async.AsyncLoop;
+import dev.parley.node.config.FailureText;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Closes what a node has opened, in reverse order. For any thread. */
+public final class Closers {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
+
+  private final Deque<Supplier<Future<?>>> stack = new ConcurrentLinkedDeque<>();
+  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final Promise<Void> closed = Promise.promise();
+
+  void add(Supplier<Future<?>> closer) {
+    stack.push(closer);
+  }
+
+  /** Deploys a verticle, which is undeployed in its turn. */
+  Future<String> deploy(Vertx vertx, Deployable verticle) {
+    return vertx
+        .deployVerticle(verticle)
+        .andThen(
+            id -> {
+              if (id.succeeded()) {
+                add(() -> vertx.undeploy(id.result()));
+              }
+            });
+  }
+
+  public boolean isClosing() {
+    return isClosing.get();
+  }
+
+  /** Never fails, and one failure does not keep the rest open. Later calls wait for the first. */
+  public Future<Void> close() {
+    if (isClosing.compareAndSet(false, true)) {
+      AsyncLoop.whileTrue(() -> !stack.isEmpty(), this::closeNext).onComplete(closed);
+    }
+    return closed.future();
+  }
+
+  private Future<?> closeNext() {
+    return Future.succeededFuture()
+        .compose(next -> stack.pop().get())
+        .onFailure(Closers::log)
+        .otherwiseEmpty();
+  }
+
+  /** Vert.x undeploys the children of a verticle first, so an unknown deployment is no failure. */
+  private static void log(Throwable failure) {
+    LOG.atLevel(failure instanceof IllegalStateException ? Level.DEBUG : Level.WARN)
+        .log("a part of the node has failed to close: {}", FailureText.of(failure));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.parley.node.startup;
+
+import dev.parley.node.Parley;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The open streams of {@link Parley#committed}. They close after the servers and before the store,
+ * so that their readers get every acknowledged message.
+ */
+public final class CommittedStreamsPart implements NodePart {
+
+  private final Vertx vertx;
+  private final KeyPart key;
+  private final Set<CommittedStream> streams = ConcurrentHashMap.newKeySet();
+
+  CommittedStreamsPart(Vertx vertx, KeyPart key) {
+    this.vertx = vertx;
+    this.key = key;
+  }
+
+  @Override
+  public Future<?> start(Closers closers) {
+    closers.add(() -> Future.join(streams.stream().map(CommittedStream::finish).toList()));
+    return Future.succeededFuture();
+  }
+
+  public CommittedStream open() {
+    CommittedStream stream = new CommittedStream(vertx, key.node().addresses());
+    streams.add(stream);
+    stream.closed().onComplete(closed -> streams.remove(stream));
+    return stream;
+  }
+}

@@ -1,0 +1,278 @@
+package dev.parley.node.startup;
+
+import dev.parley.node.CannotStart;
+import dev.parley.node.Parley;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.certificates.CertificateVerticle;
+import dev.parley.node.certificates.CertificateVerticle.Listener;
+import dev.parley.node.config.FailureText;
+import dev.parley.node.config.HostPort;
+import dev.parley.node.config.HttpsSettings;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
+import dev.parley.node.config.OperatorKey;
+import dev.parley.node.config.UrlFile;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpService;
+import dev.parley.node.http.HttpsPortUnavailable;
+import dev.parley.node.http.events.StreamQuota;
+import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.operator.OperatorOptions;
+import dev.parley.node.http.server.FormerUrls;
+import dev.parley.node.http.tls.HttpsOptions;
+import dev.parley.node.membership.MembershipClient;
+import dev.parley.node.monitoring.NodeDescription;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the HTTP server and keeps its certificates, if the process has the role http. */
+public final class HttpPart implements NodePart {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HttpPart.class);
+
+  private final Vertx vertx;
+  private final NodeOptions options;
+  private final KeyPart key;
+  private final StorePart store;
+  private final P2pPart p2p;
+  private final ExtensionsPart extensions;
+  private final PrometheusMeterRegistry meters;
+
+  /** Null without the role. */
+  private HttpService service;
+
+  /** Null without a port for HTTPS. */
+  private CertificateVerticle certificates;
+
+  private FormerUrls formerUrls = FormerUrls.none();
+
+  HttpPart(
+      Vertx vertx,
+      NodeOptions options,
+      KeyPart key,
+      StorePart store,
+      P2pPart p2p,
+      ExtensionsPart extensions,
+      PrometheusMeterRegistry meters) {
+    this.vertx = vertx;
+    this.options = options;
+    this.key = key;
+    this.store = store;
+    this.p2p = p2p;
+    this.extensions = extensions;
+    this.meters = meters;
+  }
+
+  @Override
+  public Future<?> start(Closers closers) {
+    if (!options.roles().contains(NodeRole.HTTP)) {
+      return answerWarnings();
+    }
+    return vertx
+        .executeBlocking(this::readFormerUrls)
+        .compose(
+            read -> {
+              formerUrls = read;
+              return open();
+            })
+        .recover(failure -> Future.failedFuture(explain(failure)))
+        .compose(
+            opened -> {
+              service = opened;
+              logCapacity();
+              closers.add(service::close);
+              closers.add(p2p::closeWebSockets);
+              return vertx.executeBlocking(this::writeUrl);
+            })
+        .compose(written -> keepCertificates(closers))
+        .compose(kept -> answerWarnings());
+  }
+
+  private void logCapacity() {
+    Runtime runtime = Runtime.getRuntime();
+    int connections = options.http().limits().connections();
+    LOG.info(
+        "capacity: cores={} max_heap={}MiB api_verticles={} connections={} event_streams={}",
+        runtime.availableProcessors(),
+        runtime.maxMemory() >> 20,
+        service.instances(),
+        connections,
+        StreamQuota.maxStreams(connections));
+  }
+
+  public int port() {
+    return service == null ? -1 : service.port();
+  }
+
+  public int httpsPort() {
+    return service == null ? -1 : service.httpsPort();
+  }
+
+  /** Only for a node with a port for HTTPS. */
+  public Future<Void> certified() {
+    return service.certificates().first();
+  }
+
+  /** Succeeds when others may be told the node's URL in place of the one that they know. */
+  Future<Void> urlWorks() {
+    return formerUrls.replaced();
+  }
+
+  public Router router() {
+    if (service == null) {
+      throw new IllegalStateException("a node without the role http has no router");
+    }
+    return service.router();
+  }
+
+  public String operatorCode() {
+    return service == null ? null : service.operatorCode();
+  }
+
+  /** Tells a load balancer that the node is ready, as soon as it has caught up with its peers. */
+  void becomeReady() {
+    if (service != null && options.http().pool().isOn()) {
+      p2p.caughtUp().onSuccess(done -> service.readiness().caughtUp());
+    }
+  }
+
+  /** Tells a load balancer that the node stops, and gives it time to notice. */
+  public Future<Void> drain() {
+    return service == null ? Future.succeededFuture() : service.readiness().drain(vertx);
+  }
+
+  private FormerUrls readFormerUrls() {
+    FormerUrls read = FormerUrls.read(options.data(), options.membership().url());
+    if (!options.http().https().isOn()) {
+      // The node cannot tell whether a web server has a certificate for the URL.
+      read.confirmPresent();
+    }
+    return read;
+  }
+
+  private Future<HttpService> open() {
+    OperatorOptions operators =
+        new OperatorOptions(
+                options.operators(),
+                operatorFile(),
+                OperatorKey.of(key.privateKey()).address(),
+                options.log())
+            .withBlockedFile(options.data().resolve("blocked-users"));
+    return HttpService.open(
+        vertx,
+        options
+            .http()
+            .withAccess(store.membership().access())
+            .withPush(options.http().push().withDirectory(options.data())),
+        new NodeDescription(
+            key.node().id(),
+            Parley.version(),
+            Parley.released().toEpochMilli(),
+            extensions.ports(),
+            options.membership().url(),
+            formerUrls),
+        operators,
+        new EntranceOptions(
+            key.signingKey(),
+            new MembershipClient(key.node())::joined,
+            p2p.webSocketPeers(),
+            p2p.pool()),
+        options.clock(),
+        meters);
+  }
+
+  /**
+   * A private node makes no one-time code, and of other nodes only the process with the store does.
+   * The others cannot know whether the node has an operator, and each would appoint one of its own.
+   */
+  private Path operatorFile() {
+    if (store.membership().isPrivate()) {
+      return null;
+    }
+    if (options.roles().contains(NodeRole.STORE)) {
+      return options.data().resolve("operator");
+    }
+    if (options.operators().isEmpty()) {
+      LOG.info(
+          "without the role store, this process makes no operator code: name the operators in the"
+              + " setting `operators`");
+    }
+    return null;
+  }
+
+  private Throwable explain(Throwable failure) {
+    if (failure instanceof HttpsPortUnavailable) {
+      return HttpsSettings.cannotListen(options.http().https(), failure.getCause());
+    }
+    if (!(failure instanceof IOException)) {
+      return failure;
+    }
+    HttpOptions serving = options.http();
+    String where = HostPort.inUrl(serving.host()) + ":" + serving.port();
+    if (serving.operations() != null) {
+      where += " and " + HostPort.inUrl(serving.operations().host());
+      where += ":" + serving.operations().port();
+    }
+    return new CannotStart(
+        CannotStart.Reason.PORT_UNAVAILABLE,
+        "cannot listen on " + where + ": " + FailureText.of(failure),
+        failure);
+  }
+
+  /** Without a port of its own, the node answers where the application has mounted it. */
+  private Void writeUrl() {
+    if (options.http().listens()) {
+      UrlFile.write(options.data(), UrlFile.localUrl(options.http().host(), port()));
+    } else if (options.membership().url() != null) {
+      UrlFile.write(options.data(), options.membership().url().toString());
+    }
+    return null;
+  }
+
+  /** Starts what supplies the HTTPS port, which listens by now, with certificates. */
+  private Future<?> keepCertificates(Closers closers) {
+    HttpsOptions https = options.http().https();
+    if (httpsPort() <= 0) {
+      return Future.succeededFuture();
+    }
+    if (https.redirectPort() == port()) {
+      // Vert.x would share that port, and give each server half of the connections.
+      https = https.withPorts(https.host(), https.port(), 0);
+    }
+    URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
+    Listener listener = new Listener(service.certificates(), httpsPort(), outside, formerUrls);
+    certificates = new CertificateVerticle(https, listener, options.data(), options.clock());
+    return closers.deploy(vertx, certificates);
+  }
+
+  /**
+   * Adds the warnings that the store does not know, for whoever asks this process for its health.
+   */
+  private Future<Void> answerWarnings() {
+    if (options.extensions().isEmpty() && certificates == null) {
+      return Future.succeededFuture();
+    }
+    return vertx
+        .eventBus()
+        .localConsumer(key.node().addresses().warnings(), query -> query.reply(warnings()))
+        .completion();
+  }
+
+  private Warning.OfProcess warnings() {
+    List<Warning> all = new ArrayList<>(extensions.warnings());
+    if (certificates != null) {
+      all.addAll(certificates.warnings());
+    }
+    return new Warning.OfProcess(all);
+  }
+}

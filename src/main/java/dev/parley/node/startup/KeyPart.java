@@ -1,0 +1,67 @@
+package dev.parley.node.startup;
+
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.node.InvalidSetting;
+import dev.parley.node.config.NodeFiles;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
+import dev.parley.node.membership.ThisNode;
+import dev.parley.node.store.db.OpenFiles;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+
+/** Checks the data directory, and reads or creates the node's key. */
+public final class KeyPart implements NodePart {
+
+  private final Vertx vertx;
+  private final NodeOptions options;
+  private boolean hasLostRecords;
+  private PrivateKey key;
+  private SigningKey signingKey;
+  private ThisNode node;
+
+  KeyPart(Vertx vertx, NodeOptions options) {
+    this.vertx = vertx;
+    this.options = options;
+  }
+
+  @Override
+  public Future<?> start(Closers closers) {
+    if (options.roles().isEmpty() && options.extensions().isEmpty()) {
+      return Future.failedFuture(new InvalidSetting("roles must name at least one role"));
+    }
+    OpenFilesWatch.start(vertx, OpenFiles::limit, OpenFiles::open);
+    return vertx.executeBlocking(this::load);
+  }
+
+  private Void load() {
+    boolean hasStore = options.roles().contains(NodeRole.STORE);
+    if (hasStore || options.roles().contains(NodeRole.P2P) || !options.extensions().isEmpty()) {
+      NodeFiles.requireDirectory(options.data());
+    }
+    hasLostRecords = hasStore && NodeFiles.hasLostRecords(options);
+    key = NodeFiles.key(options);
+    signingKey = SigningKey.of(key.secret());
+    node = new ThisNode(vertx, NodeId.of(key.peerId().bytes()), options.data(), options.clock());
+    return null;
+  }
+
+  /** Whether the node has run before, but its database is gone. */
+  boolean hasLostRecords() {
+    return hasLostRecords;
+  }
+
+  PrivateKey privateKey() {
+    return key;
+  }
+
+  SigningKey signingKey() {
+    return signingKey;
+  }
+
+  public ThisNode node() {
+    return node;
+  }
+}

@@ -1,0 +1,183 @@
+package dev.parley.node.startup;
+
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.Signatures;
+import dev.parley.node.CannotStart;
+import dev.parley.node.backup.BackupSchedule;
+import dev.parley.node.backup.RecoveryNotes;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Query;
+import dev.parley.node.config.NodeOptions;
+import dev.parley.node.config.NodeRole;
+import dev.parley.node.config.Outside;
+import dev.parley.node.files.FileDirectory;
+import dev.parley.node.files.FilesVerticle;
+import dev.parley.node.membership.MembershipClient;
+import dev.parley.node.membership.MembershipSetup;
+import dev.parley.node.membership.MembershipVerticle;
+import dev.parley.node.membership.NodeMembership;
+import dev.parley.node.store.Store;
+import dev.parley.node.store.purge.UndoFiles;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import java.net.URI;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Settles who may use the node, and runs the database, the files and the backups. A process without
+ * the role store learns the first from the process that has it.
+ */
+public final class StorePart implements NodePart {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StorePart.class);
+
+  private static final long PROBE_MS = 2_000;
+
+  private final Vertx vertx;
+  private final NodeOptions options;
+  private final KeyPart key;
+  private NodeMembership membership = NodeMembership.LOCAL;
+
+  /** Both are null without the role store. */
+  private Store store;
+
+  private MembershipVerticle founder;
+
+  StorePart(Vertx vertx, NodeOptions options, KeyPart key) {
+    this.vertx = vertx;
+    this.options = options;
+    this.key = key;
+  }
+
+  @Override
+  public Future<?> start(Closers closers) {
+    if (options.roles().contains(NodeRole.STORE)) {
+      return deploy(closers);
+    }
+    return options.roles().isEmpty() ? Future.succeededFuture() : follow(closers);
+  }
+
+  public NodeMembership membership() {
+    return membership;
+  }
+
+  public JoinLink firstLink() {
+    return founder == null ? null : founder.firstLink();
+  }
+
+  Future<Void> renewFirstLink(URI url) {
+    return founder == null ? Future.succeededFuture() : founder.renewFirstLink(url);
+  }
+
+  public Future<Void> admit(Address user) {
+    if (!membership.isPrivate()) {
+      return Future.succeededFuture();
+    }
+    return founder == null
+        ? Future.failedFuture(
+            new IllegalStateException("only the process with the role store can admit a user"))
+        : founder.admit(user);
+  }
+
+  private Future<?> deploy(Closers closers) {
+    MembershipSetup setup = new MembershipSetup(key.node(), options.membership(), options.store());
+    Addresses addresses = key.node().addresses();
+    return requireNoOtherStore()
+        .compose(alone -> setup.run(Outside.exposure(options), key.signingKey()))
+        .compose(
+            file -> {
+              membership = file.membership();
+              founder = new MembershipVerticle(key.node(), file, key.signingKey());
+              return vertx.executeBlocking(() -> open(setup, closers));
+            })
+        .compose(opened -> store.deploy(vertx, addresses))
+        .compose(deployed -> closers.deploy(vertx, files(addresses)))
+        .map(deployed -> scheduleBackups(closers))
+        .compose(scheduled -> closers.deploy(vertx, founder));
+  }
+
+  /** Fails if another store has the same key: each would get only half of the records. */
+  private Future<Void> requireNoOtherStore() {
+    DeliveryOptions soon = new DeliveryOptions().setSendTimeout(PROBE_MS);
+    return vertx
+        .eventBus()
+        .request(key.node().addresses().reader(), new Query.Stats(), soon)
+        .transform(
+            answer ->
+                answer.failed()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(
+                        new CannotStart(
+                            CannotStart.Reason.ALREADY_RUNNING,
+                            "another node with the key "
+                                + options.keyFile()
+                                + " keeps records in this process or cluster")));
+  }
+
+  private Void open(MembershipSetup setup, Closers closers) {
+    store = Store.open(options.store().withNetwork(membership.network()), options.clock());
+    closers.add(() -> vertx.executeBlocking(Executors.callable(store::close)));
+    closers.add(() -> store.undeploy(vertx));
+    if (membership.isPrivate()) {
+      UndoFiles copies =
+          UndoFiles.in(options.data().resolve("purged"), options.store(), options.clock());
+      store.keepPurged(copies, new Signatures(Secp256k1.load())::verify);
+    }
+    setup.markDatabase(membership);
+    store
+        .health()
+        .setSaved(() -> new RecoveryNotes(options.data()).read(options.clock().instant()));
+    if (key.hasLostRecords()) {
+      store.markRecordsMissing();
+    }
+    return null;
+  }
+
+  private FilesVerticle files(Addresses addresses) {
+    return FilesVerticle.of(addresses, FileDirectory.in(options.data()), store, options.store());
+  }
+
+  private Void scheduleBackups(Closers closers) {
+    if (options.backup().directory() != null) {
+      BackupSchedule backups =
+          new BackupSchedule(
+              options,
+              store.health().warnings(),
+              () -> membership.isPrivate() && store.roster().current().nodes().isEmpty());
+      if (membership.isPrivate()) {
+        store.roster().onChange(roster -> backups.rosterChanged());
+        // It may also have changed just before the node stopped.
+        backups.rosterChanged();
+      }
+      backups.start();
+      closers.add(() -> vertx.executeBlocking(backups::stop));
+    }
+    return null;
+  }
+
+  /** A process without the store opens no port until it knows who may use the node. */
+  private Future<?> follow(Closers closers) {
+    MembershipClient client = new MembershipClient(key.node());
+    return client
+        .await(options.membership(), Outside.exposure(options))
+        .map(
+            learned -> {
+              membership = learned;
+              client.changed(learned).onSuccess(changed -> stopBecauseOf(changed, closers));
+              return null;
+            });
+  }
+
+  private static void stopBecauseOf(NodeMembership changed, Closers closers) {
+    LOG.error(
+        "the process with the role store now runs another network, which is {}. This process has"
+            + " closed its ports: restart it",
+        changed.access());
+    closers.close();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.parley.node.store.read;
+
+import dev.parley.node.bus.Query;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.purge.PurgeFilter;
+import dev.parley.node.store.rows.Arrival;
+import dev.parley.node.store.rows.ArrivalLog;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.write.RecordTable;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.SignedRecord;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the records of all users in the order in which they reached the node. */
+final class ArrivalReads {
+
+  static final int MAX_ARRIVALS_A_PAGE = 2_048;
+
+  /** A page ends after the record that reaches this size. */
+  static final int MAX_CONTENT_BYTES_A_PAGE = 512 * 1024;
+
+  private final Database database;
+  private final PurgeFilter purged;
+
+  ArrivalReads(Database database, PurgeFilter purged) {
+    this.database = database;
+    this.purged = purged;
+  }
+
+  Query.Arrivals.Page page(Query.Arrivals asked) {
+    // The cursor's own row is read with the others, so none can be deleted in between unnoticed.
+    List<Arrival> arrivals = new ArrayList<>();
+    long number = Arrival.numberIn(asked.after());
+    if (number >= 0) {
+      ArrivalLog.after(database, number - 1, 1 + MAX_ARRIVALS_A_PAGE, arrivals::add);
+    }
+    if (arrivals.isEmpty() || !arrivals.get(0).cursor().equals(asked.after())) {
+      return new Query.Arrivals.Page(List.of(), null, false);
+    }
+    Map<Hash, SignedRecord> records = new LinkedHashMap<>();
+    int last = 0;
+    for (long bytes = 0; last + 1 < arrivals.size() && bytes < MAX_CONTENT_BYTES_A_PAGE; ) {
+      Arrival arrival = arrivals.get(++last);
+      SignedRecord record = arrival.isRestamping() ? null : record(arrival);
+      if (record != null) {
+        bytes += record.contentBytes();
+        if (!purged.hides(record)) {
+          records.put(record.key(), record);
+        }
+      }
+    }
+    boolean more = last + 1 < arrivals.size() || last == MAX_ARRIVALS_A_PAGE;
+    return new Query.Arrivals.Page(
+        List.copyOf(records.values()), arrivals.get(last).cursor(), more);
+  }
+
+  /** The record that is now stored under the key of an arrival; null if it was deleted. */
+  private SignedRecord record(Arrival arrival) {
+    RecordTable table = RecordTable.of(arrival.domain());
+    // Between the two reads, a copy with an earlier stamp may move a message to another row.
+    for (int attempt = 0; attempt < 2; attempt++) {
+      byte[] seen = database.get(Column.seen(arrival.domain()), arrival.key().view());
+      if (seen == null) {
+        return null;
+      }
+      byte[] key = table.rowKey(arrival.key(), IndexEntry.of(seen));
+      byte[] value = database.get(table.column(), key);
+      if (value != null) {
+        return table.decode(key, value);
+      }
+    }
+    return null;
+  }
+}

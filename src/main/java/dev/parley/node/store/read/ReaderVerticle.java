@@ -1,0 +1,61 @@
+package dev.parley.node.store.read;
+
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.store.db.RefusedQuery;
+import dev.parley.node.store.db.StoreException;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.Message;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers queries on a worker thread. There is one instance for each concurrent query. */
+public final class ReaderVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReaderVerticle.class);
+
+  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final Addresses addresses;
+  private final StoreReads reads;
+  private final SyncReads sync;
+  private long quietUntilNanos = System.nanoTime();
+
+  public ReaderVerticle(Addresses addresses, StoreReads reads, SyncReads sync) {
+    this.addresses = addresses;
+    this.reads = reads;
+    this.sync = sync;
+  }
+
+  @Override
+  public Future<?> start() {
+    return vertx.eventBus().<Query>consumer(addresses.reader()).handler(this::answer).completion();
+  }
+
+  private void answer(Message<Query> message) {
+    try {
+      Query query = message.body();
+      message.reply(query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query));
+    } catch (RefusedQuery e) {
+      message.fail(e.refusal().ordinal(), e.getMessage());
+    } catch (RuntimeException e) {
+      log(message.body(), e);
+      message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
+    }
+  }
+
+  /** Only a bug needs a stack trace. Damage is met again and again, so it is logged rarely. */
+  private void log(Query query, RuntimeException failure) {
+    String name = query.getClass().getSimpleName();
+    if (!(failure instanceof StoreException)) {
+      LOG.error("cannot answer {}", name, failure);
+    } else if (System.nanoTime() - quietUntilNanos >= 0) {
+      quietUntilNanos = System.nanoTime() + QUIET_NANOS;
+      LOG.error("cannot answer {}: {}", name, failure.getMessage());
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.parley.node.store.read;
+
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.Storage;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.group.ListedGroups;
+import dev.parley.node.store.rows.AuthorBytes;
+import dev.parley.node.store.rows.AuthorBytes.Sum;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out who stores how much. The work grows with the roster, the listed groups and the length
+ * of the list, but not with the number of strangers, of whom there may be millions.
+ */
+final class StorageReads {
+
+  private final AuthorBytes authors;
+  private final RosterRows roster;
+  private final ListedGroups listedGroups;
+
+  StorageReads(Database database, ListedGroups listedGroups) {
+    this.listedGroups = listedGroups;
+    authors = new AuthorBytes(database);
+    roster = new RosterRows(database);
+  }
+
+  /** As the quota counts it: with the user's earlier keys. */
+  long storedBy(Address user) {
+    return authors.of(user)
+        + roster.retired().predecessors(user).stream().mapToLong(authors::of).sum();
+  }
+
+  Storage largest(Query.LargestAuthors asked) {
+    Standing only = asked.only();
+    boolean fromRoster = only != null && only != Standing.STRANGER;
+    // The total comes first: what members write meanwhile must not count as the strangers'.
+    long total = authors.total();
+    Set<Address> openLinks = openLinks();
+    long known = openLinks.stream().mapToLong(authors::of).sum();
+    NavigableSet<Sum> largest = new TreeSet<>(Sum.LARGEST_FIRST);
+    for (Iterator<Address> keys = roster.keys().iterator(); keys.hasNext(); ) {
+      Address key = keys.next();
+      long bytes = authors.of(key);
+      known += bytes;
+      if (fromRoster && bytes > 0 && roster.standing(key) == only && !isLeftOut(key, bytes)) {
+        largest.add(new Sum(key, bytes));
+        if (largest.size() > asked.limit()) {
+          largest.pollLast();
+        }
+      }
+    }
+    List<Sum> listed =
+        fromRoster
+            ? List.copyOf(largest)
+            : authors.largest(
+                asked.limit(), key -> !openLinks.contains(key) && isListed(key, only));
+    return new Storage(
+        total, Math.max(0, total - known), listed.stream().map(this::author).toList());
+  }
+
+  /**
+   * Returns the open links that do not count as strangers, although the roster lacks them. Their
+   * keys are public, so one that stores too much does count.
+   */
+  private Set<Address> openLinks() {
+    return listedGroups
+        .linkKeys()
+        .filter(key -> roster.standing(key) == Standing.STRANGER)
+        .filter(key -> authors.of(key) < Storage.ORDINARY_JOIN_BYTES)
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isListed(Address key, Standing only) {
+    return only == null ? !isLeftOut(key, authors.of(key)) : roster.standing(key) == only;
+  }
+
+  /** A link and a removed node have signed records too, but are no former members. */
+  private boolean isLeftOut(Address key, long bytes) {
+    return bytes < Storage.ORDINARY_JOIN_BYTES && roster.isFormerLinkOrNode(key);
+  }
+
+  private Storage.Author author(Sum sum) {
+    return new Storage.Author(sum.author(), sum.bytes(), roster.standing(sum.author()));
+  }
+}

@@ -1,0 +1,386 @@
+package dev.parley.node.store.read;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.Compare;
+import dev.parley.node.bus.Conditions;
+import dev.parley.node.bus.GroupOpsPage;
+import dev.parley.node.bus.MembersPage;
+import dev.parley.node.bus.MessagesPage;
+import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RecoveryState;
+import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.StoreStats;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreHealth;
+import dev.parley.node.store.group.Invitations;
+import dev.parley.node.store.group.ListedGroups;
+import dev.parley.node.store.group.RosterHistory;
+import dev.parley.node.store.group.RosterTracker;
+import dev.parley.node.store.inbox.InboxReads;
+import dev.parley.node.store.inbox.NotificationReads;
+import dev.parley.node.store.purge.PurgeFilter;
+import dev.parley.node.store.purge.UnusedGroups;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.GroupKeys;
+import dev.parley.node.store.rows.GroupRow;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.node.store.rows.MemberRow;
+import dev.parley.node.store.rows.MerkleTrees;
+import dev.parley.node.store.rows.NodeIdCache;
+import dev.parley.node.store.rows.ReadPositions;
+import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.ReadPosition;
+import dev.parley.protocol.membership.Group;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.RecordCodec;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.rocksdb.RocksIterator;
+
+/** Answers queries to the store. Blocks on the disk. */
+public final class StoreReads {
+
+  /** A page of ops ends early if they have many pictures. */
+  private static final int MAX_TERMS_BYTES_A_PAGE = 512 * 1024;
+
+  /** The most former members to skip for a page, which limits the work of a read. */
+  static final int MAX_FORMER_MEMBERS = 2_000;
+
+  /** The last rank. Later admins have none, since counting them all would make a page expensive. */
+  static final int MAX_RANK = 1_000;
+
+  private final Database database;
+  private final MerkleTrees trees;
+  private final AtomicInteger queued;
+  private final StoreHealth health;
+  private final PurgeFilter purged;
+  private final GroupRows groups;
+  private final RosterTracker roster;
+  private final RosterRows rosterRows;
+  private final RosterHistory rosterHistory;
+  private final Invitations invitations;
+  private final ListedGroups listedGroups;
+  private final ReadPositions positions;
+  private final MessageReads messages;
+  private final FileReads files;
+  private final InboxReads inbox;
+  private final StorageReads storage;
+  private final NotificationReads notifications;
+  private final ConditionReads conditions;
+  private final RecoveryReads recovery;
+  private final OpCursors opCursors;
+  private final LongSupplier confirmedMs;
+
+  public StoreReads(
+      Database database,
+      MerkleTrees trees,
+      RecentMessagesCache recentMessages,
+      AtomicInteger queued,
+      StoreHealth health,
+      RosterTracker roster,
+      LongSupplier nowMs,
+      LongSupplier confirmedMs,
+      PurgeFilter purged) {
+    this.confirmedMs = confirmedMs;
+    this.purged = purged;
+    this.database = database;
+    this.trees = trees;
+    this.queued = queued;
+    this.health = health;
+    groups = new GroupRows(database, purged::takesChat);
+    this.roster = roster;
+    rosterRows = new RosterRows(database);
+    rosterHistory = new RosterHistory(database);
+    invitations = new Invitations(groups, roster, nowMs);
+    listedGroups = new ListedGroups(database, purged::takesChat);
+    storage = new StorageReads(database, listedGroups);
+    positions = new ReadPositions(database);
+    NodeIdCache origins = new NodeIdCache();
+    messages = new MessageReads(database, groups, origins);
+    opCursors = new OpCursors(database);
+    conditions = new ConditionReads(database, roster, opCursors, purged, this::identity);
+    recovery = new RecoveryReads(database, roster, this::identity);
+    files = new FileReads(database, purged);
+    inbox = new InboxReads(database, groups, origins, recentMessages);
+    notifications = new NotificationReads(database, groups, origins, recentMessages);
+  }
+
+  public Object answer(Query query) {
+    if (query instanceof Query.Messages asked) {
+      return withoutPurged(messages.page(asked));
+    } else if (query instanceof Conditions.Check asked) {
+      return conditions.check(asked);
+    } else if (query instanceof Compare asked) {
+      return new CompareReads(database, opCursors, purged).answer(asked);
+    } else if (query instanceof Query.MissingRecords asked) {
+      return missing(asked);
+    } else if (query instanceof Query.IsFormerPerson asked) {
+      return rosterRows.standing(asked.key()) == Standing.FORMER
+          && !rosterRows.isFormerLinkOrNode(asked.key());
+    } else if (query instanceof Query.NewestMessage) {
+      return Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE);
+    } else if (query instanceof Query.Conversations asked) {
+      return inbox.page(asked);
+    } else if (query instanceof Query.ShouldNotify asked) {
+      return notifications.noticesOf(asked.user(), asked.news());
+    } else if (query instanceof Query.Members asked) {
+      return members(asked);
+    } else if (query instanceof Query.GroupOps asked) {
+      return ops(asked);
+    } else if (query instanceof Query.Ancestors asked) {
+      return ancestors(asked);
+    } else if (query instanceof Query.Invitations asked) {
+      return invitations.page(asked);
+    } else if (query instanceof Query.InvitationOf asked) {
+      return invitations.offer(asked);
+    } else if (query instanceof Query.ListedGroups asked) {
+      return listedGroups.page(asked);
+    } else if (query instanceof Query.ListedGroupOf asked) {
+      return listedGroups.one(asked);
+    } else if (query instanceof Query.UpkeepOf asked) {
+      return listedGroups.upkeep(asked);
+    } else if (query instanceof Query.CurrentRoster) {
+      return roster.current();
+    } else if (query instanceof Query.StandingsOf asked) {
+      return new Standing.Page(asked.keys().stream().map(rosterRows::standing).toList());
+    } else if (query instanceof RosterQuery asked) {
+      return rosterHistory.answer(asked);
+    } else if (query instanceof Query.MissingWrites asked) {
+      return new Query.MissingWrites(
+          asked.user(),
+          asked.writes().stream().filter(write -> !has(asked.user(), write)).toList());
+    } else if (query instanceof Query.KindOf asked) {
+      Group group = groups.group(asked.chat());
+      return new OptionalAnswer.Kind(group == null ? null : group.kind());
+    } else if (query instanceof Query.IdentityOf asked) {
+      return new OptionalAnswer.Profile(identity(asked.user()));
+    } else if (query instanceof Query.FileOf asked) {
+      return new OptionalAnswer.File(files.file(asked));
+    } else if (query instanceof Query.LiveFiles asked) {
+      return files.page(asked);
+    } else if (query instanceof Query.ConfirmedTime) {
+      return confirmedMs.getAsLong();
+    } else if (query instanceof Query.StoredBy asked) {
+      return storage.storedBy(asked.user());
+    } else if (query instanceof Query.LargestAuthors asked) {
+      return storage.largest(asked);
+    } else if (query instanceof Query.UnusedGroups asked) {
+      return new UnusedGroups(database, purged).page(asked);
+    } else if (query instanceof Query.Arrivals asked) {
+      return new ArrivalReads(database, purged).page(asked);
+    } else if (query instanceof Query.Condition) {
+      return health.condition(database.damage().check());
+    } else if (query instanceof Query.Recovery) {
+      return new RecoveryState(health.saved(), recovery.roster());
+    } else {
+      return stats();
+    }
+  }
+
+  /** Another user's record counts as missing, so that nobody can probe for it. */
+  private boolean has(Address user, Query.Write write) {
+    RecordReader reader = new RecordReader(database, write.domain(), Integer.MAX_VALUE, purged);
+    reader.add(write.key());
+    return reader.toAnswer().records().stream()
+        .map(encoded -> RecordCodec.decode(write.domain(), encoded))
+        .anyMatch(
+            stored ->
+                stored instanceof MemberOp op
+                    ? groups.place(op.chat(), op.key()) != null
+                    : stored.author().equals(user)
+                        && Query.Write.of(stored).version() >= write.version());
+  }
+
+  private Query.MissingRecords missing(Query.MissingRecords asked) {
+    Address user = asked.user();
+    List<FileRef> refs = asked.files().stream().map(id -> new FileRef(user, id)).toList();
+    return new Query.MissingRecords(
+        user,
+        asked.messages().stream().filter(id -> !isMessageOf(user, id)).toList(),
+        asked.ops().stream()
+            .filter(id -> database.get(Column.SEEN_MEMBER, id.view()) == null)
+            .toList(),
+        refs.stream().filter(files::lacksRecord).map(FileRef::id).toList(),
+        refs.stream()
+            .map(ref -> files.file(new Query.FileOf(ref, user)))
+            .filter(Objects::nonNull)
+            .toList());
+  }
+
+  private boolean isMessageOf(Address author, Hash id) {
+    byte[] seen = database.get(Column.SEEN_MSG, id.view());
+    return seen != null && IndexEntry.of(seen).author().equals(author);
+  }
+
+  private MessagesPage withoutPurged(MessagesPage page) {
+    if (!purged.isHiding()) {
+      return page;
+    }
+    List<Message> shown = page.messages().stream().filter(one -> !purged.hides(one)).toList();
+    return new MessagesPage(shown, page.next(), page.peerRead());
+  }
+
+  /** A user's identity, null if none was published. */
+  public Identity identity(Address user) {
+    byte[] encoded = database.get(Column.IDENTITY, user.view());
+    if (encoded == null) {
+      return null;
+    }
+    Identity identity = (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
+    return purged.hides(identity) ? null : identity;
+  }
+
+  /** Statistics of the store. */
+  public StoreStats stats() {
+    List<Long> records =
+        Stream.of(Domain.values()).map(domain -> trees.of(domain).count()).toList();
+    long memory = database.cacheUsage() + database.property("rocksdb.estimate-table-readers-mem");
+    return new StoreStats(
+        records,
+        database.diskBytes(),
+        health.purgedBytes(),
+        memory,
+        queued.get(),
+        health.isWritable(),
+        health.warnings().with(database.damage()));
+  }
+
+  private MembersPage members(Query.Members asked) {
+    Hash chat = asked.chat();
+    GroupRow group = groups.requireMember(chat, asked.reader());
+    Map<Address, MemberRow> page = new LinkedHashMap<>();
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.MEMBER);
+    Address last = null;
+    int former = 0;
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(asked.after() == null ? prefix : GroupKeys.member(chat, asked.after()));
+      for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
+        Address user = GroupKeys.userOf(rows.key());
+        if (user.equals(asked.after())) {
+          continue;
+        }
+        if (page.size() == asked.limit() || former == MAX_FORMER_MEMBERS) {
+          return page(chat, group, page, last);
+        }
+        last = user;
+        byte[] value = rows.value();
+        if (MemberRow.isMember(value)
+            && (!chat.equals(rosterRows.id()) || rosterRows.standing(user).isPerson())) {
+          page.put(user, MemberRow.decode(value));
+        } else {
+          former++;
+        }
+      }
+    }
+    return page(chat, group, page, null);
+  }
+
+  private MembersPage page(Hash chat, GroupRow group, Map<Address, MemberRow> rows, Address next) {
+    Map<Address, Integer> ranks = ranks(chat, rows);
+    Iterator<ReadPosition> reads =
+        positions
+            .at(rows.keySet().stream().map(user -> Keys.readMark(user, chat)).toList())
+            .iterator();
+    List<MembersPage.Member> members = new ArrayList<>(rows.size());
+    rows.forEach(
+        (user, row) ->
+            members.add(
+                new MembersPage.Member(
+                    user,
+                    row.role(),
+                    row.since(),
+                    row.by(),
+                    invitations.makerOfLink(chat, row),
+                    ranks.getOrDefault(user, 0),
+                    reads.next())));
+    return new MembersPage(
+        group.group().kind(), group.group().title(), group.heads(), members, next);
+  }
+
+  /** The ranks of the admins among {@code members}: 1 for the most senior one of the group. */
+  private Map<Address, Integer> ranks(Hash chat, Map<Address, MemberRow> members) {
+    long admins = members.values().stream().filter(MemberRow::isAdmin).count();
+    Map<Address, Integer> ranks = new HashMap<>();
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.ADMIN);
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(prefix);
+      for (int rank = 1; rank <= MAX_RANK && ranks.size() < admins; rank++, rows.next()) {
+        if (!rows.isValid() || !Keys.startsWith(rows.key(), prefix)) {
+          break;
+        }
+        Address admin = Address.of(rows.value());
+        if (members.containsKey(admin)) {
+          ranks.put(admin, rank);
+        }
+      }
+    }
+    return ranks;
+  }
+
+  private GroupOpsPage ops(Query.GroupOps asked) {
+    Hash chat = asked.chat();
+    GroupRow group = groups.requireMember(chat, asked.reader());
+    List<MemberOp> page = new ArrayList<>();
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LISTED);
+    long last = opCursors.numberOf(asked.after());
+    int termsBytes = 0;
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(GroupKeys.listed(chat, last + 1));
+      for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
+        if (page.size() == asked.limit() || termsBytes >= MAX_TERMS_BYTES_A_PAGE) {
+          return new GroupOpsPage(group.heads(), page, opCursors.after(last, asked.after()), true);
+        }
+        MemberOp op = groups.op(chat, Hash.of(rows.value()));
+        if (op == null) {
+          throw new Malformed("listed", "leads to no op");
+        }
+        page.add(op);
+        termsBytes += op.contentBytes();
+        last = GroupKeys.numberOf(rows.key());
+      }
+    }
+    return new GroupOpsPage(group.heads(), page, opCursors.atEnd(chat, last, asked.after()), false);
+  }
+
+  private GroupOpsPage ancestors(Query.Ancestors asked) {
+    Hash chat = asked.chat();
+    GroupRow group = groups.requireMember(chat, asked.reader());
+    List<MemberOp> page = new ArrayList<>();
+    Set<Hash> reached = new LinkedHashSet<>(asked.ids());
+    Deque<Hash> queue = new ArrayDeque<>(reached);
+    int termsBytes = 0;
+    while (!queue.isEmpty() && page.size() < asked.limit() && termsBytes < MAX_TERMS_BYTES_A_PAGE) {
+      Hash id = queue.remove();
+      MemberOp op = groups.place(chat, id) == null ? null : groups.op(chat, id);
+      if (op != null) {
+        page.add(op);
+        termsBytes += op.contentBytes();
+        op.prev().stream().filter(reached::add).forEach(queue::add);
+      }
+    }
+    return new GroupOpsPage(group.heads(), page, opCursors.after(0, null), false);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.parley.node.store.read;
+
+import dev.parley.base.SipHash;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.purge.PurgeFilter;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.node.store.rows.MerkleTrees;
+import dev.parley.node.store.rows.SyncIndex;
+import dev.parley.node.store.rows.TimelineScan;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.clock.HybridClock;
+import dev.parley.protocol.records.Admission;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import org.rocksdb.RocksIterator;
+
+/** Answers the queries of sync: trees, digests of ranges, and records. */
+public final class SyncReads {
+
+  /** Items of one answer. */
+  static final int MAX_ITEMS = 65_536;
+
+  private final Database database;
+  private final MerkleTrees trees;
+  private final SyncIndex index;
+  private final ToLongFunction<Domain> cutoffMs;
+  private final HybridClock clock;
+  private final PurgeFilter purged;
+
+  public SyncReads(
+      Database database,
+      SyncIndex index,
+      ToLongFunction<Domain> cutoffMs,
+      HybridClock clock,
+      PurgeFilter purged) {
+    this.purged = purged;
+    this.database = database;
+    this.index = index;
+    this.trees = index.trees();
+    this.cutoffMs = cutoffMs;
+    this.clock = clock;
+  }
+
+  public SyncAnswer answer(SyncQuery<?> query) {
+    if (query instanceof SyncQuery.Cutoff asked) {
+      return new SyncAnswer.Cutoff(cutoffMs.applyAsLong(asked.domain()));
+    } else if (query instanceof SyncQuery.Roots) {
+      return roots();
+    } else if (query instanceof SyncQuery.Level1 asked) {
+      return new SyncAnswer.Hashes(trees.of(asked.domain()).level1());
+    } else if (query instanceof SyncQuery.Leaves asked) {
+      return leaves(asked);
+    } else if (query instanceof SyncQuery.Items asked) {
+      return items(asked);
+    } else if (query instanceof SyncQuery.ByKey asked) {
+      return byKey(asked);
+    } else if (query instanceof SyncQuery.Digests asked) {
+      return new SyncAnswer.Digests(index.digests(asked.domain()).of(asked.ranges()));
+    } else if (query instanceof SyncQuery.ShortKeys asked) {
+      return shortKeys(asked);
+    } else if (query instanceof SyncQuery.ByShortKey asked) {
+      return byShortKey(asked);
+    } else {
+      return scan((SyncQuery.Scan) query);
+    }
+  }
+
+  private SyncAnswer.Roots roots() {
+    List<Bytes> roots = new ArrayList<>();
+    List<Long> counts = new ArrayList<>();
+    for (Domain domain : Domain.values()) {
+      roots.add(Bytes.of(trees.of(domain).root()));
+      counts.add(trees.of(domain).count());
+    }
+    return new SyncAnswer.Roots(roots, counts, cutoffMs.applyAsLong(Domain.MESSAGES));
+  }
+
+  private SyncAnswer.Hashes leaves(SyncQuery.Leaves asked) {
+    ByteArrayOutputStream hashes = new ByteArrayOutputStream();
+    for (byte parent : asked.parents().view()) {
+      hashes.writeBytes(trees.of(asked.domain()).leaves(parent & 0xff));
+    }
+    return new SyncAnswer.Hashes(hashes.toByteArray());
+  }
+
+  private SyncAnswer.Items items(SyncQuery.Items asked) {
+    List<byte[]> items = new ArrayList<>();
+    boolean withFuture =
+        Admission.acceptsFuture(asked.domain(), database.options().network() != null);
+    long cutoff = asked.domain().expires() ? Hlc.of(asked.cutoffMs(), 0) : 0;
+    try (RocksIterator rows = database.within(Column.seen(asked.domain()))) {
+      for (int bucket : asked.buckets()) {
+        byte[] prefix = {(byte) (bucket >>> 8), (byte) bucket};
+        for (rows.seek(prefix); rows.isValid(); rows.next()) {
+          byte[] key = rows.key();
+          if (!Keys.startsWith(key, prefix)) {
+            break;
+          }
+          IndexEntry seen = IndexEntry.of(rows.value());
+          // Other nodes refuse a record from the future until its time has come.
+          if (seen.hlc() >= cutoff && (withFuture || !clock.isAhead(seen.hlc()))) {
+            if (items.size() == MAX_ITEMS) {
+              return new SyncAnswer.Items(items, true);
+            }
+            items.add(Fingerprint.item(key, 0, seen.fingerprint()));
+          }
+        }
+      }
+    }
+    return new SyncAnswer.Items(items, false);
+  }
+
+  private SyncAnswer.Records byKey(SyncQuery.ByKey asked) {
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
+    for (Hash key : asked.keys()) {
+      if (!found.add(key)) {
+        break;
+      }
+    }
+    return found.toAnswer();
+  }
+
+  private SyncAnswer.ShortKeys shortKeys(SyncQuery.ShortKeys asked) {
+    SipHash hash = new SipHash(asked.salt().view());
+    LongStream.Builder keys = LongStream.builder();
+    boolean all =
+        scanLimited(
+            asked.domain(),
+            asked.ranges(),
+            item -> {
+              keys.add(hash.hash(item));
+              return true;
+            });
+    return new SyncAnswer.ShortKeys(keys.build().toArray(), !all);
+  }
+
+  /** Ends as soon as all are found. */
+  private SyncAnswer.Records byShortKey(SyncQuery.ByShortKey asked) {
+    SipHash hash = new SipHash(asked.salt().view());
+    long[] wanted = asked.shortKeys().clone();
+    Arrays.sort(wanted);
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
+    boolean all =
+        scanLimited(
+            asked.domain(),
+            asked.ranges(),
+            item ->
+                Arrays.binarySearch(wanted, hash.hash(item)) < 0
+                    || found.add(TimelineScan.keyOf(item)) && found.asked() < wanted.length);
+    SyncAnswer.Records answer = found.toAnswer();
+    boolean more = answer.more() || !all && found.asked() < wanted.length;
+    return new SyncAnswer.Records(answer.records(), more);
+  }
+
+  /** Scans at most {@link SyncQuery#MAX_SCANNED} items; true if it has reached the end. */
+  private boolean scanLimited(Domain domain, List<Range> ranges, Predicate<byte[]> each) {
+    int[] scanned = {0};
+    try (TimelineScan timeline = new TimelineScan(database, domain)) {
+      return timeline.items(
+          ranges, item -> ++scanned[0] <= SyncQuery.MAX_SCANNED && each.test(item));
+    }
+  }
+
+  private SyncAnswer.Records scan(SyncQuery.Scan asked) {
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
+    try (TimelineScan timeline = new TimelineScan(database, asked.domain())) {
+      timeline.items(List.of(asked.range()), item -> found.add(TimelineScan.keyOf(item)));
+    }
+    return found.toAnswer();
+  }
+}

@@ -1,0 +1,137 @@
+package dev.parley.node.store.retention;
+
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
+import dev.parley.node.store.rows.Keys;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.NetworkSettings;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How long a private node keeps messages, or files: the longest time that the roster's setting had
+ * at this node in the last week. So admins can take back a time that is too short before anything
+ * is lost. Any thread may ask; only the writer's thread reports changes.
+ */
+final class RetentionDays {
+
+  /** Longer than any clock can count. */
+  static final long FOREVER = 1L << 30;
+
+  /** How long a time stays in force after it was made shorter. */
+  static final long GRACE_MS = 7 * Hlc.DAY_MS;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RetentionDays.class);
+
+  /** The end of a grace period is rounded up to this, which bounds their number. */
+  private static final long STEP_MS = 3_600_000;
+
+  /** A time, and until when it is in force. */
+  private record Period(long days, long untilMs) {}
+
+  private final Database database;
+  private final Domain domain;
+  private final byte[] key;
+  private final LongSupplier nowMs;
+
+  /** The earlier settings, the longest first, and then the present one. Empty if none is known. */
+  private volatile List<Period> periods;
+
+  private volatile boolean hasRoster;
+
+  /**
+   * @param nowMs a clock that does not jump ahead: see {@link ExpiryClock}
+   */
+  RetentionDays(Database database, Domain domain, LongSupplier nowMs) {
+    this.domain = domain;
+    this.key = (domain.kind() + " days").getBytes(StandardCharsets.US_ASCII);
+    this.database = database;
+    this.nowMs = nowMs;
+    periods = decode(database.metadata(key));
+  }
+
+  /** The days in force now. Without the roster nothing may expire. */
+  long inForce() {
+    if (!hasRoster) {
+      return FOREVER;
+    }
+    long now = nowMs.getAsLong();
+    for (Period period : periods) {
+      if (period.untilMs() > now) {
+        return period.days();
+      }
+    }
+    return FOREVER;
+  }
+
+  /** Call it at the start, and after each change of the roster. */
+  void update(RosterSummary roster) {
+    if (roster.root() != null) {
+      NetworkSettings settings = roster.settings();
+      long days = domain == Domain.FILES ? settings.effectiveFileDays() : settings.messageDays();
+      change(days <= 0 || days > FOREVER ? FOREVER : days);
+    }
+    hasRoster = roster.root() != null;
+  }
+
+  private void change(long days) {
+    List<Period> before = periods;
+    if (!before.isEmpty() && before.get(before.size() - 1).days() == days) {
+      return;
+    }
+    if (before.isEmpty() && hasRecords()) {
+      // The directory has just become private, or was repaired: no admin has chosen for these yet.
+      before = List.of(new Period(FOREVER, Long.MAX_VALUE));
+    }
+    long now = nowMs.getAsLong();
+    long end = Math.floorDiv(now + GRACE_MS + STEP_MS - 1, STEP_MS) * STEP_MS;
+    List<Period> after = new ArrayList<>();
+    long covered = now;
+    for (Period period : before) {
+      long until = Math.min(period.untilMs(), end);
+      if (period.days() > days && until > covered) {
+        after.add(new Period(period.days(), until));
+        covered = until;
+      }
+    }
+    after.add(new Period(days, Long.MAX_VALUE));
+    periods = List.copyOf(after);
+    try {
+      database.metadata(key, encode(after));
+    } catch (RocksDBException e) {
+      // The next start finds that the roster differs from what is stored, and begins a new week.
+      LOG.warn("cannot store how long {}s are kept: {}", domain.kind(), e.getMessage());
+    }
+  }
+
+  private boolean hasRecords() {
+    try {
+      return Keys.newest(database, domain, Long.MAX_VALUE) != 0;
+    } catch (StoreException damaged) {
+      return true;
+    }
+  }
+
+  private static byte[] encode(List<Period> periods) {
+    ByteBuffer out = ByteBuffer.allocate(2 * Long.BYTES * periods.size());
+    periods.forEach(period -> out.putLong(period.days()).putLong(period.untilMs()));
+    return out.array();
+  }
+
+  private static List<Period> decode(byte[] stored) {
+    List<Period> periods = new ArrayList<>();
+    ByteBuffer in = ByteBuffer.wrap(stored == null ? new byte[0] : stored);
+    while (in.remaining() >= 2 * Long.BYTES) {
+      periods.add(new Period(in.getLong(), in.getLong()));
+    }
+    return List.copyOf(periods);
+  }
+}

@@ -1,0 +1,212 @@
+package dev.parley.node.store.write;
+
+import dev.parley.node.bus.Compaction;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.DatabaseDirectory;
+import dev.parley.node.store.purge.PurgedRows;
+import dev.parley.node.store.retention.Waste;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules the deletion of expired records: short slices on the writer's thread, with pauses in
+ * which it is free for sends. Afterwards another thread frees the disk space. For the writer's
+ * thread.
+ */
+final class Expiry {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
+
+  /** The delay of the first run, since a start has enough work. */
+  static final long FIRST_RUN_MS = 60_000;
+
+  /** So many deletions take about as long as one send takes anyway. */
+  static final int SLICE = 32;
+
+  /** A pause is this many times as long as a slice, so most sends find the writer free. */
+  private static final int PAUSE_FACTOR = 3;
+
+  /** Limits the pause after a slice that had to wait, for the disk or the garbage collector. */
+  private static final long MAX_PAUSE_MS = 50;
+
+  private final Vertx vertx;
+  private final Database database;
+  private final RecordWrites writes;
+  private final WorkerExecutor compactor;
+  private Future<?> compaction = Future.succeededFuture();
+  private boolean compacting;
+  private long timer = -1;
+  private Promise<Void> runEnded = Promise.promise();
+
+  /** The records that this run has deleted. */
+  private long deleted;
+
+  /** The records that can expire and were stored since the last slice. */
+  private long stored;
+
+  private volatile boolean stopped;
+
+  /** The last compaction that an operator has asked for. The compacting thread sets its percent. */
+  private volatile Compaction requested = Compaction.NONE;
+
+  /**
+   * @param name of the thread that compacts
+   */
+  Expiry(Vertx vertx, String name, Database database, RecordWrites writes) {
+    this.vertx = vertx;
+    this.database = database;
+    this.writes = writes;
+    // A large store takes hours, which is no reason for Vert.x to warn of a blocked thread.
+    compactor = vertx.createSharedWorkerExecutor(name + ".compaction", 1, 7, TimeUnit.DAYS);
+  }
+
+  /** Sets the time of the next run. */
+  void schedule(long delayMs) {
+    vertx.cancelTimer(timer);
+    timer =
+        vertx.setTimer(
+            delayMs,
+            fired -> {
+              deleted = 0;
+              stored = 0;
+              slice();
+            });
+  }
+
+  /** Starts a run at once. The future completes when that run has ended. */
+  Future<Void> runNow() {
+    schedule(1);
+    return runEnded.future();
+  }
+
+  /**
+   * Makes the next slice longer by the records that were just stored. So expiry is faster than the
+   * writes, however busy the writer is, and delays them by less than they took themselves.
+   */
+  void stored(long records) {
+    stored += records;
+  }
+
+  /** Deletes one slice, and schedules the next slice or the next run. */
+  void slice() {
+    if (stopped) {
+      return;
+    }
+    int limit = Math.toIntExact(SLICE + stored);
+    stored = 0;
+    long start = System.nanoTime();
+    try {
+      int count = writes.expire(limit);
+      deleted += count;
+      if (count == limit) {
+        long sliceNanos = (System.nanoTime() - start) * SLICE / limit;
+        long pauseMs = 1 + TimeUnit.NANOSECONDS.toMillis(PAUSE_FACTOR * sliceNanos);
+        timer = vertx.setTimer(Math.min(pauseMs, MAX_PAUSE_MS), fired -> slice());
+        return;
+      }
+      if (deleted > 0) {
+        LOG.info("deleted {} expired records", deleted);
+      }
+      freeSpace();
+    } catch (RocksDBException | RuntimeException e) {
+      LOG.error("cannot expire records: {}", e.getMessage());
+      writes.reset();
+    }
+    schedule(writes.msToNextExpiry());
+    runEnded.complete();
+    runEnded = Promise.promise();
+  }
+
+  /** Answers an operator. A compaction that is running already ends before the new one begins. */
+  Compaction answer(Compaction.Request request) {
+    if (request.start() && !requested.running()) {
+      requested = Compaction.begun(DatabaseDirectory.bytes(database.directory()));
+      freeSpace();
+    }
+    return requested;
+  }
+
+  /**
+   * Compacts if the waste is too much, if the files still hold purged records, or if an operator
+   * asks for it.
+   */
+  void freeSpace() {
+    if (stopped || compacting) {
+      return;
+    }
+    long waste = Waste.bytes(database);
+    long purged = PurgedRows.count(database);
+    boolean all = requested.running();
+    boolean due = all || purged > 0 || Waste.isTooMuch(waste, database.diskBytes());
+    if (!due) {
+      return;
+    }
+    compacting = true;
+    compaction =
+        compactor
+            .executeBlocking(() -> compact(all), false)
+            .andThen(done -> ended(all, done.cause()))
+            .andThen(done -> freed(waste, purged, done.cause()));
+  }
+
+  private Void compact(boolean all) throws RocksDBException {
+    if (all) {
+      Waste.freeAll(database, () -> stopped, percent -> requested = requested.at(percent));
+    } else {
+      Waste.free(database, () -> stopped);
+    }
+    return null;
+  }
+
+  private void ended(boolean wasRequested, Throwable failure) {
+    compacting = false;
+    if (wasRequested) {
+      requested =
+          failure == null
+              ? requested.ended(DatabaseDirectory.bytes(database.directory()))
+              : requested.failed(String.valueOf(failure.getMessage()));
+    } else if (requested.running()) {
+      vertx.runOnContext(turn -> freeSpace());
+    }
+  }
+
+  private void freed(long waste, long purged, Throwable failure) {
+    if (stopped) {
+      return;
+    }
+    if (failure != null) {
+      LOG.error("cannot free the space of deleted records: {}", failure.getMessage());
+      return;
+    }
+    try {
+      // What was deleted during the compaction remains waste.
+      Waste.add(database, -waste);
+      PurgedRows.add(database, -purged);
+      LOG.info("compacted after deletions: the store takes {} MiB", database.diskBytes() >> 20);
+      if (PurgedRows.count(database) > 0) {
+        vertx.runOnContext(turn -> freeSpace());
+      }
+    } catch (RocksDBException e) {
+      LOG.error("cannot write: {}", e.getMessage());
+    }
+  }
+
+  /** Stops deleting and aborts a compaction. Both continue after the next start. */
+  Future<?> stop() {
+    stopped = true;
+    vertx.cancelTimer(timer);
+    if (compaction.isComplete()) {
+      return compactor.close();
+    }
+    database.rocks().abortAllCompactions();
+    return compaction
+        .andThen(ended -> database.rocks().resumeAllCompactions())
+        .eventually(compactor::close);
+  }
+}

@@ -1,0 +1,284 @@
+package dev.parley.node.store.write;
+
+import dev.parley.node.bus.FilesChanged;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.group.MemberWrites;
+import dev.parley.node.store.group.RosterTracker;
+import dev.parley.node.store.inbox.InboxRows;
+import dev.parley.node.store.purge.PurgeFilter;
+import dev.parley.node.store.purge.Purger;
+import dev.parley.node.store.retention.ExpiryClock;
+import dev.parley.node.store.retention.Retention;
+import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.SyncIndex;
+import dev.parley.node.store.rows.Visibility;
+import dev.parley.node.store.write.RecordTable.WriteContext;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.clock.HybridClock;
+import dev.parley.protocol.records.Admission;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.rocksdb.RocksDBException;
+
+/** Applies records of all kinds to the store: each is stored, already known, or refused. */
+public final class RecordWrites implements AutoCloseable {
+
+  /** Longer than the time between checking a record and assigning its timestamp. */
+  private static final long UNTIL_STAMPED_MS = 1_000;
+
+  private final Database database;
+  private final Batch batch;
+  private final RecentMessagesCache recentMessages;
+  private final HybridClock clock;
+  private final Retention retention;
+  private final RosterTracker roster;
+  private final PurgeFilter purged;
+  private final InboxRows inbox;
+  private final MemberWrites members;
+  private final ReadMarkWrites reads;
+  private final ClientLimits limits;
+  private final Map<Domain, RecordTable.Writer> writers = new EnumMap<>(Domain.class);
+
+  public RecordWrites(
+      Database database,
+      SyncIndex index,
+      RecentMessagesCache recentMessages,
+      HybridClock clock,
+      Retention retention,
+      RosterTracker roster,
+      PurgeFilter purged) {
+    this.database = database;
+    this.purged = purged;
+    this.batch = new Batch(database, index, recentMessages);
+    this.recentMessages = recentMessages;
+    this.clock = clock;
+    this.retention = retention;
+    this.roster = roster;
+    inbox = new InboxRows(database, batch);
+    members = new MemberWrites(database, batch, clock, inbox, roster);
+    reads = new ReadMarkWrites(database, batch, clock, inbox);
+    limits = new ClientLimits(database, batch, clock, roster);
+    WriteContext context = new WriteContext(database, batch, clock, inbox, members);
+    for (Domain domain : Domain.values()) {
+      writers.put(domain, RecordTable.of(domain).writer(context));
+    }
+  }
+
+  /** Applies a record, which becomes visible with {@link #write}. */
+  public Outcome apply(SignedRecord record, Source source) throws RocksDBException {
+    if (source == Source.SIBLING) {
+      Outcome outcome = apply(record, Source.REPLICA);
+      return outcome.refusal() != null || hasEffect(record)
+          ? outcome
+          : Outcome.refused(record.key(), Refusal.STALE_PREV);
+    }
+    if (source == Source.REPLICA) {
+      if (admissionOf(record) != Admission.ACCEPTABLE) {
+        return Outcome.refused(record.key(), Refusal.INVALID);
+      }
+      clock.observe(record.hlc());
+    } else if (isLate(record) && !(record instanceof MemberOp op && members.isStored(op))) {
+      // Other nodes would refuse the record, and penalize this node for it.
+      return Outcome.refused(record.key(), Refusal.STALE);
+    } else {
+      Refusal refusal = limits.check(record);
+      if (refusal != null) {
+        return Outcome.refused(record.key(), refusal);
+      }
+    }
+    if (isPurged(record)) {
+      return Outcome.refused(record.key(), Refusal.PURGED);
+    }
+    if (record instanceof Message message && retention.hasExpired(message)) {
+      return Outcome.refused(record.key(), Refusal.EXPIRED);
+    }
+    long scanned = members.scannedRows();
+    Outcome outcome = writers.get(record.domain()).apply(record, source);
+    if (source != Source.REPLICA && record instanceof MemberOp op) {
+      limits.chargeWork(op, null, members.scannedRows() - scanned);
+    }
+    if (outcome.status() == Outcome.Status.STORED) {
+      retention.stored(record, outcome.hlc());
+    }
+    return outcome;
+  }
+
+  /**
+   * Applies the records that a user hands back, and returns their outcomes.
+   *
+   * @param fits whether the disk has room for a record
+   */
+  List<Outcome> handBack(Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
+      throws RocksDBException {
+    return new HandBackWriter(this, database, batch, limits, caller, fits).apply(records);
+  }
+
+  /** Why the node takes a record with its stamp from no client; null if it may take it. */
+  Refusal refusalOfStamped(SignedRecord record) throws RocksDBException {
+    if (isPurged(record)) {
+      return Refusal.PURGED;
+    }
+    if (record instanceof Message message
+        && (retention.hasExpired(message)
+            || message.signed().originTs() < clock.nowMs() - HandBackWriter.MAX_AGE_MS)) {
+      return Refusal.EXPIRED;
+    }
+    return switch (admissionOf(record)) {
+      case RESTAMPED, NOT_YET_READ -> Refusal.INVALID;
+      case AGED -> Refusal.EXPIRED;
+      case TOO_NEW -> Refusal.STALE;
+      // A peer may be a little ahead. A client could keep the node's clock ahead in that way.
+      // A timestamp beyond the drift bound does not advance the clock.
+      case ACCEPTABLE ->
+          Hlc.physicalMs(record.hlc()) > clock.nextMs() && !clock.isAhead(record.hlc())
+              ? Refusal.STALE
+              : null;
+    };
+  }
+
+  private Admission admissionOf(SignedRecord record) {
+    return Admission.of(
+        record,
+        clock.nowMs(),
+        retention.cutoffMs(record.domain()),
+        database.options().network() != null);
+  }
+
+  /** Whether this node has the ops that a stored record needs to be shown or applied. */
+  private boolean hasEffect(SignedRecord record) throws RocksDBException {
+    return switch (record.domain()) {
+      case MESSAGES -> {
+        Message message = (Message) record;
+        batch.flushIfTouched(message.chat());
+        yield message.kind() == ChatKind.DM || Visibility.isVisible(database, message);
+      }
+      case FILES -> {
+        FileRecord file = (FileRecord) record;
+        batch.flushIfTouched(file.chat());
+        yield file.kind() == ChatKind.DM
+            || file.isWithdrawal()
+            || Visibility.isVisible(database, file);
+      }
+      case MEMBERS -> {
+        MemberOp op = (MemberOp) record;
+        batch.flushIfTouched(op.chat());
+        yield new GroupRows(database).place(op.chat(), op.key()) != null;
+      }
+      case IDENTITY, READS -> true;
+    };
+  }
+
+  private boolean isPurged(SignedRecord record) throws RocksDBException {
+    if (!purged.takes(record)) {
+      return false;
+    }
+    // The batch may hold its author's join, or its group's create.
+    batch.write();
+    return purged.takes(record);
+  }
+
+  /**
+   * From now on, the purges that count are refused. The caller runs the steps that delete them.
+   *
+   * @param undo null to keep no copies
+   */
+  public Purger startPurges(Purger.Undo undo) {
+    Purger.Writer restore = record -> apply(record, Source.REPLICA);
+    Purger purger =
+        new Purger(
+            database,
+            batch,
+            inbox,
+            members,
+            purged,
+            restore,
+            undo,
+            () -> retention.confirmedMs().orElseGet(clock::nowMs));
+    roster.onChange(changed -> purger.rosterChanged());
+    return purger;
+  }
+
+  /**
+   * Whether the timestamp would be too far from the signed time, for example after the disk was
+   * slow, the machine was suspended, or the clock was set.
+   */
+  private boolean isLate(SignedRecord record) {
+    long distance = Math.abs(clock.nextMs() - record.signed().originTs());
+    return distance > Limits.MAX_STAMP_DISTANCE_MS - UNTIL_STAMPED_MS;
+  }
+
+  /** Removes read positions in the future, which would mark new messages as read. */
+  public void removeImpossible(ExpiryClock time) throws RocksDBException {
+    // If the database has a stored time, only records after it can be affected.
+    long latest = time.latestAtStartMs();
+    reads.removeImpossible(time.isNew() ? 0 : latest, latest);
+    write();
+  }
+
+  /** Writes the applied records and returns those that changed the store. */
+  public List<SignedRecord> write() throws RocksDBException {
+    batch.write();
+    roster.publish();
+    return batch.takeCommitted();
+  }
+
+  /** Sets who is told of the changed files, on the writer's thread after each write. */
+  public void onFilesChanged(Consumer<FilesChanged> listener) {
+    batch.onFilesChanged(listener);
+  }
+
+  /** Sets whether the files and large messages of clients are refused. */
+  void setDiskLow(boolean isLow) {
+    limits.setDiskLow(isLow);
+  }
+
+  /** The writer of groups, which replays need. */
+  public MemberWrites groups() {
+    return members;
+  }
+
+  /** Deletes at most {@code limit} expired records; returns how many. */
+  public int expire(int limit) throws RocksDBException {
+    Retention.Expired expired = retention.expire(batch, inbox, limit);
+    batch.write();
+    expired.chats().forEach(recentMessages::forget);
+    retention.storeTime();
+    return expired.count();
+  }
+
+  /** The time until records can next expire. */
+  long msToNextExpiry() {
+    return retention.msToNextHour();
+  }
+
+  /** Discards a failed batch. Returns the records that were written before the failure. */
+  public List<SignedRecord> reset() {
+    batch.clear();
+    inbox.forget();
+    members.forget();
+    retention.rewind();
+    return batch.takeCommitted();
+  }
+
+  @Override
+  public void close() {
+    retention.storeTimeBeforeClosing();
+    batch.close();
+  }
+}

@@ -1,0 +1,93 @@
+package dev.parley.node.sync;
+
+import dev.parley.libp2p.keys.PeerId;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Round-robin queue of the tasks of all peers: a peer with many expensive requests delays only
+ * itself. Its length is bounded, since a peer has a few streams with two requests each. For one
+ * loop only.
+ */
+final class FairQueue {
+
+  private record Task(Object owner, Runnable start) {}
+
+  private final int maxRunning;
+  private final Map<PeerId, Deque<Task>> waiting = new LinkedHashMap<>();
+  private int running;
+  private boolean starting;
+
+  FairQueue(int maxRunning) {
+    this.maxRunning = maxRunning;
+  }
+
+  /**
+   * Runs the task when it is the peer's turn.
+   *
+   * @param owner who may cancel it
+   */
+  <T> Future<T> run(PeerId peer, Object owner, Supplier<Future<T>> task) {
+    Promise<T> promise = Promise.promise();
+    waiting
+        .computeIfAbsent(peer, unknown -> new ArrayDeque<>())
+        .add(new Task(owner, () -> start(task).onComplete(done -> ended(promise, done))));
+    startNext();
+    return promise.future();
+  }
+
+  /** Removes the waiting tasks of an owner. Their futures never complete. */
+  void cancel(PeerId peer, Object owner) {
+    Deque<Task> ofPeer = waiting.get(peer);
+    if (ofPeer != null && ofPeer.removeIf(task -> task.owner().equals(owner)) && ofPeer.isEmpty()) {
+      waiting.remove(peer);
+    }
+  }
+
+  /** A loop instead of a recursion, because tasks may end at once. */
+  private void startNext() {
+    if (starting) {
+      return;
+    }
+    starting = true;
+    try {
+      startAll();
+    } finally {
+      starting = false;
+    }
+  }
+
+  private void startAll() {
+    while (running < maxRunning && !waiting.isEmpty()) {
+      PeerId peer = waiting.keySet().iterator().next();
+      Deque<Task> ofPeer = waiting.remove(peer);
+      Task task = ofPeer.poll();
+      if (!ofPeer.isEmpty()) {
+        // Moves the peer to the end of the queue.
+        waiting.put(peer, ofPeer);
+      }
+      running++;
+      task.start().run();
+    }
+  }
+
+  private static <T> Future<T> start(Supplier<Future<T>> task) {
+    try {
+      return task.get();
+    } catch (RuntimeException e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  private <T> void ended(Promise<T> promise, AsyncResult<T> result) {
+    running--;
+    promise.handle(result);
+    startNext();
+  }
+}

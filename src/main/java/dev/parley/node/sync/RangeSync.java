@@ -1,0 +1,233 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.async.AsyncLoop;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.replication.verification.Replica;
+import dev.parley.node.replication.verification.WorkerPool;
+import dev.parley.node.sync.RangeTask.Action;
+import dev.parley.node.sync.wire.ShortDigests;
+import dev.parley.node.sync.wire.SyncRequest;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * The asking side of version 2. Compares the digest of a whole domain with a peer, and splits it
+ * where it differs, until each range is small enough for a sketch or one node has nothing in it.
+ * Memory does not depend on the size of the store or of the difference. A session that ends early
+ * loses nothing, since the next one finds the finished ranges equal.
+ */
+final class RangeSync implements DomainSync {
+
+  /** How often failed ranges are tried again in smaller parts, to reach what is near the damage. */
+  static final int MAX_RETRIES = 256;
+
+  /** A range whose digest cannot be read is not split below this. */
+  private static final long MIN_RETRIED_MILLIS = 1_000;
+
+  private final Replica replica;
+  private final SyncChannel channel;
+  private final Domain domain;
+  private final WorkerPool workers;
+  private final SessionStats.Listener listener;
+  private final SessionStats stats;
+  private final Bytes nonce;
+  private RangeTasks tasks = new RangeTasks();
+  private SyncContext context;
+  private int retries;
+
+  RangeSync(
+      Replica replica,
+      SyncChannel channel,
+      Domain domain,
+      Random random,
+      WorkerPool workers,
+      SessionStats.Listener listener) {
+    this.replica = replica;
+    this.channel = channel;
+    this.domain = domain;
+    this.workers = workers;
+    this.listener = listener;
+    this.stats = new SessionStats(domain, channel, listener);
+    this.nonce = SyncRequest.Hello.newNonce(random);
+  }
+
+  @Override
+  public SyncReport report() {
+    return stats.report();
+  }
+
+  /** If a range fails, the others are finished first, and then the future fails. */
+  @Override
+  public Future<SyncReport> run() {
+    long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
+    Range kept = domain == Domain.FILES ? Range.ALL.since(replica.cutoffMs(domain)) : Range.ALL;
+    // Both at once, to save a round trip: the peer cuts the range to the span of the session.
+    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(nonce, cutoffMs));
+    Future<SyncAnswer.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
+    return hello
+        .compose(greeted -> begin(cutoffMs, kept, greeted, all))
+        .compose(
+            compared ->
+                AsyncLoop.whileTrue(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
+        .compose(done -> finish());
+  }
+
+  private Future<Void> begin(
+      long cutoffMs, Range kept, SyncAnswer.Hello greeted, Future<SyncAnswer.Digests> theirs) {
+    listener.peerClock(greeted.edgeMs() + Limits.LIVE_EDGE_MS);
+    Bytes salt = ShortKeys.salt(nonce, greeted.nonce());
+    context = new SyncContext(replica, channel, workers, domain, salt, stats);
+    Span span =
+        new Span(Math.max(cutoffMs, greeted.cutoffMs()), greeted.edgeMs(), replica.isPrivate());
+    Range range = span.in(domain).intersect(kept);
+    List<RangeTask> all = List.of(RangeTask.compare(range, false));
+    return compare(all, theirs)
+        .compose(done -> withoutExpiredFiles(range))
+        .onSuccess(done -> stats.equal(tasks.isEmpty()))
+        .recover(failure -> retry(all, failure));
+  }
+
+  /**
+   * Hello has only the cutoff of messages. That of files is asked for when the digests differ, so
+   * equal nodes save the request, and peers without the domain never get it.
+   */
+  private Future<Void> withoutExpiredFiles(Range compared) {
+    if (domain != Domain.FILES || tasks.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return channel
+        .ask(new SyncRequest.Cutoff(domain))
+        .compose(
+            theirs -> {
+              Range both = compared.since(theirs.cutoffMs());
+              if (both.equals(compared)) {
+                return Future.succeededFuture();
+              }
+              tasks = new RangeTasks();
+              return compare(List.of(RangeTask.compare(both, false)));
+            });
+  }
+
+  private Future<SyncReport> finish() {
+    if (!tasks.isEmpty()) {
+      stats.unfinished();
+      stats.differs(tasks.missing(), tasks.surplus());
+    }
+    return stats.result();
+  }
+
+  private Future<Void> runNext() {
+    List<RangeTask> taken = tasks.take();
+    List<RangeTask> batch = taken.get(0).action() == Action.SPLIT ? parts(taken) : taken;
+    return run(batch).recover(failure -> retry(batch, failure));
+  }
+
+  private Future<Void> run(List<RangeTask> batch) {
+    return switch (batch.get(0).action()) {
+      case COMPARE, SPLIT -> compare(ascending(batch));
+      case SKETCH -> sketch(batch);
+      case STREAM -> stream(batch);
+      case OFFER -> offer(batch.get(0));
+    };
+  }
+
+  private static List<RangeTask> parts(List<RangeTask> wholes) {
+    List<RangeTask> parts = new ArrayList<>();
+    for (RangeTask whole : wholes) {
+      List<Range> split = whole.range().split();
+      if (split.size() == 1) {
+        throw new Malformed("digests", "count several records at one position");
+      }
+      split.forEach(part -> parts.add(RangeTask.compare(part, false)));
+    }
+    return parts;
+  }
+
+  private static List<RangeTask> ascending(List<RangeTask> batch) {
+    return batch.stream().sorted(Comparator.comparing(task -> task.range().from())).toList();
+  }
+
+  private static List<Range> ranges(List<RangeTask> batch) {
+    return batch.stream().map(RangeTask::range).toList();
+  }
+
+  private Future<Void> compare(List<RangeTask> batch) {
+    return compare(batch, channel.ask(new SyncRequest.Digests(domain, ranges(batch))));
+  }
+
+  /** Both nodes compute their digests at the same time. */
+  private Future<Void> compare(List<RangeTask> batch, Future<SyncAnswer.Digests> theirs) {
+    return context
+        .read(new SyncQuery.Digests(domain, ranges(batch)))
+        .compose(
+            own ->
+                theirs.map(
+                    answer -> {
+                      addDifferences(
+                          batch, ShortDigests.of(own.digests(), nonce), answer.digests());
+                      return null;
+                    }));
+  }
+
+  private void addDifferences(
+      List<RangeTask> batch, List<RangeDigest> own, List<RangeDigest> theirs) {
+    if (theirs.size() != batch.size()) {
+      throw new Malformed("digests", "are not as many as were asked for");
+    }
+    for (int i = 0; i < batch.size(); i++) {
+      if (!own.get(i).equals(theirs.get(i)) && !batch.get(i).range().isEmpty()) {
+        tasks.add(batch.get(i).differs(own.get(i).count(), theirs.get(i).count()));
+      }
+    }
+  }
+
+  private Future<Void> sketch(List<RangeTask> batch) {
+    long records = batch.stream().mapToLong(task -> task.own() + task.theirs()).sum();
+    return new SketchPhase(context, ranges(ascending(batch)), records)
+        .run(RangeTask.estimate(batch));
+  }
+
+  private Future<Void> stream(List<RangeTask> batch) {
+    List<RangeStream> streams = batch.stream().map(task -> new RangeStream(context, task)).toList();
+    return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, RangeStream.all(streams, stats::isOverdue))
+        .onSuccess(done -> streams.forEach(stream -> stream.rest().ifPresent(tasks::add)));
+  }
+
+  private Future<Void> offer(RangeTask task) {
+    return PushPhase.ofRange(context, task.range()).onSuccess(done -> stats.differs(0, task.own()));
+  }
+
+  /**
+   * Narrows a failure down: several ranges are tried one by one, and a single range in parts. What
+   * cannot be narrowed is given up. Other failures than those of one request end the comparison.
+   */
+  private Future<Void> retry(List<RangeTask> failed, Throwable failure) {
+    if (!(failure instanceof Unavailable)) {
+      return Future.failedFuture(failure);
+    }
+    if (++retries > MAX_RETRIES || failed.size() == 1 && isSmallest(failed.get(0))) {
+      stats.failed(failure);
+    } else if (failed.size() == 1) {
+      parts(failed).forEach(tasks::add);
+    } else {
+      failed.forEach(task -> tasks.add(RangeTask.compare(task.range(), true)));
+    }
+    return Future.succeededFuture();
+  }
+
+  private static boolean isSmallest(RangeTask task) {
+    return task.action() == Action.COMPARE
+        ? task.range().millis() < MIN_RETRIED_MILLIS
+        : Math.max(task.own(), task.theirs()) <= 1;
+  }
+}

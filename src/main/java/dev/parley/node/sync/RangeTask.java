@@ -1,0 +1,83 @@
+package dev.parley.node.sync;
+
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.sync.Range;
+import java.util.List;
+
+/**
+ * What remains to be done for a range.
+ *
+ * @param own how many records this node has in it; 0 before the comparison
+ * @param theirs how many records the peer has in it; 0 before the comparison
+ * @param alone whether it has failed together with other ranges, and is now tried without them
+ */
+record RangeTask(Action action, Range range, long own, long theirs, boolean alone) {
+
+  enum Action {
+    /** Ask for its digest. */
+    COMPARE,
+    /** It differs: compare its parts. */
+    SPLIT,
+    /** It differs and is small: find the differences by a sketch. */
+    SKETCH,
+    /** This node has nothing in it: ask for all its records. */
+    STREAM,
+    /** The peer has nothing in it: wait until the peer streams it, or push all its records. */
+    OFFER
+  }
+
+  /** The records of both nodes in one sketch, so that its keys and symbols fit in memory. */
+  static final int MAX_SKETCHED = SyncQuery.MAX_SCANNED;
+
+  /** For fewer records, one sketch of several ranges takes fewer round trips than their streams. */
+  static final int MIN_STREAMED = 1_000;
+
+  /** With more records than this for each difference, a split is cheaper than reading them. */
+  private static final int RECORDS_PER_DIFFERENCE = 8_192;
+
+  /** A large range of more than a day is split before it is streamed, so its end comes first. */
+  private static final long STREAMED_MILLIS = Hlc.DAY_MS;
+
+  static RangeTask compare(Range range, boolean alone) {
+    return new RangeTask(Action.COMPARE, range, 0, 0, alone);
+  }
+
+  /** The next task for this range, whose digests differ. */
+  RangeTask differs(long own, long theirs) {
+    return new RangeTask(action(own, theirs), range, own, theirs, alone);
+  }
+
+  private Action action(long own, long theirs) {
+    long difference = Math.abs(own - theirs);
+    if (difference < MIN_STREAMED) {
+      long worthReading = Math.min(MAX_SKETCHED, RECORDS_PER_DIFFERENCE * Math.max(1, difference));
+      return own + theirs <= worthReading ? Action.SKETCH : Action.SPLIT;
+    } else if (own == 0) {
+      boolean isLong = theirs > MAX_SKETCHED && range.millis() > STREAMED_MILLIS;
+      return isLong ? Action.SPLIT : Action.STREAM;
+    }
+    return theirs == 0 ? Action.OFFER : Action.SPLIT;
+  }
+
+  /**
+   * Estimates how many records differ. If both nodes miss records, the counts cancel out like a
+   * random walk: the visible difference is about the square root of the real one, so it is squared.
+   */
+  static long estimate(List<RangeTask> tasks) {
+    long missing = 0;
+    long surplus = 0;
+    long squares = 0;
+    long records = 0;
+    for (RangeTask task : tasks) {
+      long more = task.theirs - task.own;
+      missing += Math.max(0, more);
+      surplus += Math.max(0, -more);
+      squares += more * more;
+      records += task.own + task.theirs;
+    }
+    boolean bothMiss = Math.min(missing, surplus) > Math.max(missing, surplus) / 4;
+    long visible = missing + surplus;
+    return bothMiss ? Math.min(records, Math.max(visible, squares)) : visible;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.parley.node.sync;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+
+/**
+ * Requests items one after the other while earlier ones are still being processed. A limit on the
+ * items in flight gives backpressure: slow processing delays the next request. For one loop only.
+ */
+final class RequestWindow {
+
+  /** Where the items come from. */
+  interface Source {
+
+    /** Whether there is another item; not called while a request is outstanding. */
+    boolean hasNext();
+
+    /** Requests an item. The outer future ends when it is received, the inner when processed. */
+    Future<Future<Void>> next();
+  }
+
+  private final int maxInFlight;
+  private final Source source;
+  private final Promise<Void> done = Promise.promise();
+  private int inFlight;
+  private boolean requesting;
+  private boolean looping;
+  private Throwable failure;
+
+  private RequestWindow(int maxInFlight, Source source) {
+    this.maxInFlight = maxInFlight;
+    this.source = source;
+  }
+
+  /** Ends when all items are processed; after a failure, when those in flight are. */
+  static Future<Void> run(int maxInFlight, Source source) {
+    RequestWindow pipeline = new RequestWindow(maxInFlight, source);
+    pipeline.proceed();
+    return pipeline.done.future();
+  }
+
+  /** A loop instead of a recursion, because futures may be complete at once. */
+  private void proceed() {
+    if (looping) {
+      return;
+    }
+    looping = true;
+    while (failure == null && !requesting && inFlight < maxInFlight && source.hasNext()) {
+      requesting = true;
+      inFlight++;
+      request().onComplete(received -> received(received.result(), received.cause()));
+    }
+    looping = false;
+    if (!requesting && inFlight == 0) {
+      finish();
+    }
+  }
+
+  private Future<Future<Void>> request() {
+    try {
+      return source.next();
+    } catch (RuntimeException e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  private void received(Future<Void> processing, Throwable cause) {
+    requesting = false;
+    if (cause != null) {
+      processed(cause);
+      return;
+    }
+    processing.onComplete(result -> processed(result.cause()));
+    proceed();
+  }
+
+  private void processed(Throwable cause) {
+    inFlight--;
+    if (failure == null) {
+      failure = cause;
+    }
+    proceed();
+  }
+
+  private void finish() {
+    if (failure == null) {
+      done.tryComplete();
+    } else {
+      done.tryFail(failure);
+    }
+  }
+}

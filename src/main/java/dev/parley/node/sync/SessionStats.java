@@ -1,0 +1,129 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.replication.verification.Replica.Stored;
+import dev.parley.protocol.records.Domain;
+import io.vertx.core.Future;
+
+/** Counts what a session does in one domain. */
+final class SessionStats {
+
+  /** Receives what a session finds out about the peer. */
+  interface Listener {
+
+    Listener NONE = new Listener() {};
+
+    /** Takes the time that the peer's clock shows now. */
+    default void peerClock(long peerMs) {}
+
+    /** Takes the result of storing some records of the peer. */
+    default void stored(Stored records) {}
+
+    /** Whether the peer has not pulled its missing records of a domain for several sessions. */
+    default boolean needsPush(Domain domain) {
+      return false;
+    }
+
+    /** Whether the domain has had its share of the session's time. */
+    default boolean isOverdue() {
+      return false;
+    }
+  }
+
+  private final Domain domain;
+  private final SyncChannel channel;
+  private final Listener listener;
+  private boolean equal;
+  private boolean finished = true;
+  private long missing;
+  private long surplus;
+  private Stored fetched = Stored.NONE;
+  private int pushed;
+  private int streamed;
+
+  /** The first failure of a range that was given up; null if there is none. */
+  private Throwable failure;
+
+  SessionStats(Domain domain, SyncChannel channel, Listener listener) {
+    this.domain = domain;
+    this.channel = channel;
+    this.listener = listener;
+  }
+
+  void equal(boolean equal) {
+    this.equal = equal;
+  }
+
+  /**
+   * Whether to send the records that the peer lacks. Normally each node pulls its own, because all
+   * peers of a node would otherwise push the same gap at once.
+   */
+  boolean needsPush() {
+    return listener.needsPush(domain);
+  }
+
+  /**
+   * Whether to stop now. A comparison that has not moved a record yet goes on: the next one would
+   * begin with the same steps, and never get further.
+   */
+  boolean isOverdue() {
+    return fetched.stored() + pushed > 0 && listener.isOverdue();
+  }
+
+  void unfinished() {
+    finished = false;
+  }
+
+  /** Notes that a range was given up. */
+  void failed(Throwable cause) {
+    failure = failure == null ? cause : failure;
+  }
+
+  void differs(long missing, long surplus) {
+    this.missing += missing;
+    this.surplus += surplus;
+  }
+
+  /**
+   * Counts records of the peer.
+   *
+   * @throws Malformed if one of them is forged, which ends the session
+   */
+  void fetched(Stored records) {
+    fetched = fetched.plus(records);
+    listener.stored(records);
+    if (records.forged() > 0) {
+      throw new Malformed("records", "are not what their authors signed");
+    }
+  }
+
+  /** Counts records of a whole range; only now it is known which of them were missing. */
+  void streamed(Stored records) {
+    missing += records.stored();
+    streamed += records.stored() + records.known() + records.untimely();
+    fetched(records);
+  }
+
+  void pushed(int records) {
+    pushed += records;
+  }
+
+  /** The report, or the failure if a range was given up. */
+  Future<SyncReport> result() {
+    return failure == null ? Future.succeededFuture(report()) : Future.failedFuture(failure);
+  }
+
+  SyncReport report() {
+    return new SyncReport(
+        domain,
+        equal,
+        finished,
+        missing,
+        surplus,
+        fetched,
+        pushed,
+        streamed,
+        channel.bytes(),
+        channel.roundTrips());
+  }
+}

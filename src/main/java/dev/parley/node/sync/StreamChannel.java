@@ -1,0 +1,153 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Stream;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.FramedStream.Prefix;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.sync.wire.SyncCodec;
+import dev.parley.node.sync.wire.SyncRequest;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** Sends requests over a libp2p stream. For its loop only. */
+final class StreamChannel implements SyncChannel {
+
+  /**
+   * The longest valid answer has 4 MiB of records. There are few sessions, so they need no budget.
+   */
+  private static final int MAX_ANSWER_BYTES = 5 << 20;
+
+  /** Enough for the longest answer over a slow line, or from a busy store. */
+  private static final long TIMEOUT_MILLIS = 60_000;
+
+  /** The length in front of each frame. */
+  private static final int PREFIX_BYTES = 4;
+
+  private record Pending<A extends SyncAnswer>(
+      SyncRequest<A> request, Promise<A> promise, Loop.Timer timeout) {
+
+    @SuppressWarnings("unchecked") // The codec decodes the type that belongs to the request.
+    void answer(SyncAnswer answer) {
+      timeout.cancel();
+      if (answer instanceof SyncAnswer.Error error) {
+        promise.fail(Unavailable.of(error));
+      } else {
+        promise.complete((A) answer);
+      }
+    }
+
+    void fail(Throwable cause) {
+      timeout.cancel();
+      promise.tryFail(cause);
+    }
+  }
+
+  private final FramedStream frames;
+  private final Loop loop;
+  private final Deque<Pending<?>> pending = new ArrayDeque<>();
+  private long bytes;
+  private int roundTrips;
+  private Throwable ended;
+
+  StreamChannel(Stream stream, Loop loop) {
+    this.loop = loop;
+    frames = new FramedStream(stream, Prefix.INT32, MAX_ANSWER_BYTES);
+    frames.failureHandler(this::fail);
+    frames.handler(this::received);
+    stream.closeHandler(this::closed);
+  }
+
+  private void closed(Throwable cause) {
+    fail(cause == null ? new Libp2pException(Reason.CLOSED, "the peer ended the session") : cause);
+    frames.reset();
+  }
+
+  PeerId peer() {
+    return frames.stream().connection().remotePeer();
+  }
+
+  String protocol() {
+    return frames.stream().protocol();
+  }
+
+  @Override
+  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+    if (ended != null) {
+      return Future.failedFuture(ended);
+    }
+    byte[] encoded = SyncCodec.encode(request);
+    bytes += PREFIX_BYTES + encoded.length;
+    roundTrips += pending.isEmpty() ? 1 : 0;
+    Promise<A> promise = Promise.promise();
+    pending.add(new Pending<>(request, promise, loop.schedule(TIMEOUT_MILLIS, this::timedOut)));
+    frames.write(FramedStream.wrap(encoded));
+    return promise.future();
+  }
+
+  @Override
+  public long bytes() {
+    return bytes;
+  }
+
+  @Override
+  public int roundTrips() {
+    return roundTrips;
+  }
+
+  private void received(Buffer frame) {
+    bytes += PREFIX_BYTES + frame.length();
+    Pending<?> next = pending.peek();
+    if (next == null) {
+      abort(new Libp2pException(Reason.VIOLATION, "the peer answers without a request"));
+      return;
+    }
+    SyncAnswer answer;
+    try {
+      answer = SyncCodec.decodeAnswer(next.request(), FramedStream.bytes(frame));
+    } catch (Malformed e) {
+      abort(new Libp2pException(Reason.VIOLATION, "an answer is malformed: " + e.getMessage()));
+      return;
+    }
+    pending.remove();
+    next.answer(answer);
+  }
+
+  private void timedOut() {
+    abort("the peer did not answer in time");
+  }
+
+  /** Resets the stream; pending requests fail. */
+  void abort(String reason) {
+    abort(new Libp2pException(Reason.TIMEOUT, reason));
+  }
+
+  private void abort(Throwable cause) {
+    fail(cause);
+    frames.reset();
+  }
+
+  private void fail(Throwable cause) {
+    if (ended != null) {
+      return;
+    }
+    ended = cause;
+    List<Pending<?>> failed = new ArrayList<>(pending);
+    pending.clear();
+    failed.forEach(one -> one.fail(cause));
+  }
+
+  /** Tells the peer that no more requests follow. */
+  void end() {
+    frames.stream().end();
+  }
+}

@@ -1,0 +1,22 @@
+package dev.parley.node.sync;
+
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.sync.wire.SyncRequest;
+import io.vertx.core.Future;
+
+/** A stream to a peer, which answers requests in their order. */
+interface SyncChannel {
+
+  /** Sends a request; fails if the stream does, or if the peer answers by an error. */
+  <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request);
+
+  /** Bytes sent and received, with the lengths of the frames; 0 if they are not counted. */
+  default long bytes() {
+    return 0;
+  }
+
+  /** How many requests were sent while no answer was outstanding; 0 if they are not counted. */
+  default int roundTrips() {
+    return 0;
+  }
+}

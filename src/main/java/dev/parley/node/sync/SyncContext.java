@@ -1,0 +1,52 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.replication.verification.Replica;
+import dev.parley.node.replication.verification.WorkerPool;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Range;
+import io.vertx.core.Future;
+import java.math.BigInteger;
+import java.util.List;
+
+/**
+ * What the phases of a session of version 2 share.
+ *
+ * @param salt the salt of the short keys
+ */
+record SyncContext(
+    Replica replica,
+    SyncChannel channel,
+    WorkerPool workers,
+    Domain domain,
+    Bytes salt,
+    SessionStats stats) {
+
+  /** Answers that are requested or being stored: both nodes stay busy, and memory stays small. */
+  static final int MAX_IN_FLIGHT = 4;
+
+  /** Some nodes cut an answer after the record that exceeds the limit, not before it. */
+  private static final long MAX_ANSWER_BYTES = SyncServer.MAX_RECORD_BYTES + Limits.RECORD_BYTES;
+
+  /** Rejects answers that are larger than the memory reserved for them. */
+  static void requireSize(List<byte[]> records) {
+    if (records.stream().mapToLong(record -> record.length).sum() > MAX_ANSWER_BYTES) {
+      throw new Malformed("records", "are more than %d bytes".formatted(MAX_ANSWER_BYTES));
+    }
+  }
+
+  /** Reads from this node's store; a failure concerns only the ranges of this query. */
+  <A extends SyncAnswer> Future<A> read(SyncQuery<A> query) {
+    return replica.ask(query).recover(failure -> Future.failedFuture(Unavailable.here(failure)));
+  }
+
+  /** The parts of some ranges that come after the last of some records. */
+  List<Range> after(List<Range> ranges, List<byte[]> records) {
+    BigInteger last = RecordPosition.of(domain, records.get(records.size() - 1)).number();
+    return ranges.stream().map(range -> range.after(last)).filter(rest -> !rest.isEmpty()).toList();
+  }
+}

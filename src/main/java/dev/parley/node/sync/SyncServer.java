@@ -1,0 +1,250 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.replication.verification.Replica;
+import dev.parley.node.replication.verification.Replica.Stored;
+import dev.parley.node.replication.verification.WorkerPool;
+import dev.parley.node.sync.sketch.Sketch;
+import dev.parley.node.sync.wire.ShortDigests;
+import dev.parley.node.sync.wire.SyncCodec;
+import dev.parley.node.sync.wire.SyncRequest;
+import dev.parley.node.sync.wire.UnknownDomain;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Range;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/** Answers the requests of one peer on one stream, in both versions of the protocol. */
+final class SyncServer {
+
+  /** The error code for a request that is not understood. */
+  static final String MALFORMED = "malformed";
+
+  /** Records of one answer. */
+  static final int MAX_RECORD_BYTES = 4 << 20;
+
+  private static final int FIRST_RECORD_BYTES = 256 << 10;
+
+  private static final SyncAnswer.Error TOO_MANY =
+      new SyncAnswer.Error(
+          "limit", "the ranges have more than %d records".formatted(SyncQuery.MAX_SCANNED));
+
+  /**
+   * What the servers of all peers share.
+   *
+   * @param reads limits how many reads of the store run at the same time
+   * @param pushes limits how many pushes are decoded and stored at the same time
+   * @param maxRecordBytes where the next answer is cut
+   * @param received takes the outcome of the records that a peer has pushed
+   */
+  record Shared(
+      FairQueue reads,
+      FairQueue pushes,
+      SketchCache sketches,
+      WorkerPool workers,
+      IntSupplier maxRecordBytes,
+      BiConsumer<PeerId, Stored> received) {
+
+    /** Half of the usual number of reader verticles: the others are for the users. */
+    private static final int MAX_READS = 2;
+
+    /** One push is verified while another one is written. */
+    private static final int MAX_PUSHES = 2;
+
+    static Shared of(
+        WorkerPool workers, IntSupplier maxRecordBytes, BiConsumer<PeerId, Stored> received) {
+      return new Shared(
+          new FairQueue(MAX_READS),
+          new FairQueue(MAX_PUSHES),
+          new SketchCache(),
+          workers,
+          maxRecordBytes,
+          received);
+    }
+  }
+
+  private final Replica replica;
+  private final PeerId peer;
+  private final Random random;
+  private final Shared shared;
+  private final int session;
+  private Bytes askerNonce;
+  private Bytes salt;
+  private Span span;
+  private int recordBytes = FIRST_RECORD_BYTES;
+
+  SyncServer(Replica replica, PeerId peer, Random random, Shared shared) {
+    this.replica = replica;
+    this.peer = peer;
+    this.random = random;
+    this.shared = shared;
+    this.session = shared.sketches().newSession();
+  }
+
+  /**
+   * Answers an encoded request. Never fails: failures become error answers. A request is decoded
+   * only when it is its turn, since it takes more memory then.
+   */
+  Future<byte[]> answer(byte[] frame) {
+    Supplier<Future<byte[]>> task = () -> encoded(SyncCodec.decodeRequest(frame));
+    try {
+      Future<byte[]> answer =
+          switch (SyncCodec.requestName(frame)) {
+            case "Hello" -> task.get();
+            case "Push" -> shared.pushes().run(peer, this, task);
+            default -> shared.reads().run(peer, this, task);
+          };
+      return answer.otherwise(SyncServer::error);
+    } catch (Malformed e) {
+      return Future.succeededFuture(error(e));
+    }
+  }
+
+  /** Forgets the requests that still wait, and the sketch, after the stream has closed. */
+  void close() {
+    shared.reads().cancel(peer, this);
+    shared.pushes().cancel(peer, this);
+    shared.sketches().remove(session);
+  }
+
+  private static byte[] error(Throwable failure) {
+    if (failure instanceof UnknownDomain) {
+      return SyncCodec.encode(new SyncAnswer.Error(UnknownDomain.CODE, failure.getMessage()));
+    }
+    if (failure instanceof Libp2pException limit) {
+      return SyncCodec.encode(new SyncAnswer.Error("unavailable", limit.getMessage()));
+    }
+    return SyncCodec.encode(
+        failure instanceof Malformed
+            ? new SyncAnswer.Error(MALFORMED, failure.getMessage())
+            : new SyncAnswer.Error("unavailable", "the store cannot answer now"));
+  }
+
+  private Future<byte[]> encoded(SyncRequest<?> request) {
+    return answer(request).map(answer -> SyncCodec.encode(request, answer));
+  }
+
+  private Future<? extends SyncAnswer> answer(SyncRequest<?> request) {
+    if (request instanceof SyncRequest.Roots) {
+      return replica.ask(new SyncQuery.Roots());
+    } else if (request instanceof SyncRequest.Level1 asked) {
+      return replica.ask(new SyncQuery.Level1(asked.domain()));
+    } else if (request instanceof SyncRequest.Leaves asked) {
+      return replica.ask(new SyncQuery.Leaves(asked.domain(), asked.parents()));
+    } else if (request instanceof SyncRequest.Items asked) {
+      return replica.ask(
+          new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs(asked.domain())));
+    } else if (request instanceof SyncRequest.Records asked) {
+      return replica.ask(new SyncQuery.ByKey(asked.domain(), asked.keys(), nextRecordBytes()));
+    } else if (request instanceof SyncRequest.Push pushed) {
+      return store(pushed);
+    } else if (request instanceof SyncRequest.Hello hello) {
+      return Future.succeededFuture(greet(hello));
+    } else if (request instanceof SyncRequest.Cutoff asked) {
+      return Future.succeededFuture(new SyncAnswer.Cutoff(replica.cutoffMs(asked.domain())));
+    } else if (span == null) {
+      return Future.succeededFuture(new SyncAnswer.Error("order", "Hello comes first"));
+    }
+    return answerInSession(request);
+  }
+
+  private Future<SyncAnswer.Push> store(SyncRequest.Push pushed) {
+    int all = pushed.records().size();
+    return ChunkedStore.store(
+            replica,
+            pushed.domain(),
+            pushed.records(),
+            chunk -> shared.received().accept(peer, chunk))
+        .map(
+            done ->
+                new SyncAnswer.Push(
+                    done.stored(), done.known(), all - done.stored() - done.known()));
+  }
+
+  private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
+    Bytes nonce = SyncRequest.Hello.newNonce(random);
+    long edge = Math.max(0, replica.nowMs() - Limits.LIVE_EDGE_MS);
+    long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
+    askerNonce = hello.nonce();
+    salt = ShortKeys.salt(hello.nonce(), nonce);
+    // This node's edge applies to both nodes, because the request has none.
+    span = new Span(Math.max(hello.cutoffMs(), cutoffMs), edge, replica.isPrivate());
+    shared.sketches().remove(session);
+    shared.sketches().expire(replica.nowMs());
+    return new SyncAnswer.Hello(nonce, cutoffMs, edge);
+  }
+
+  /** Answers requests that need a {@link SyncRequest.Hello} before them. */
+  private Future<? extends SyncAnswer> answerInSession(SyncRequest<?> request) {
+    if (request instanceof SyncRequest.Digests asked) {
+      Bytes nonce = askerNonce;
+      return replica
+          .ask(new SyncQuery.Digests(asked.domain(), inSpan(asked.domain(), asked.ranges())))
+          .map(found -> new SyncAnswer.Digests(ShortDigests.of(found.digests(), nonce)));
+    } else if (request instanceof SyncRequest.Sketch asked) {
+      return sketch(asked);
+    } else if (request instanceof SyncRequest.Fetch asked) {
+      return replica.ask(
+          new SyncQuery.ByShortKey(
+              asked.domain(),
+              inSpan(asked.domain(), asked.ranges()),
+              salt,
+              ShortKeys.decode(asked.shortKeys()),
+              nextRecordBytes()));
+    }
+    SyncRequest.Scan asked = (SyncRequest.Scan) request;
+    Range range = asked.range().intersect(span.in(asked.domain()));
+    return replica.ask(new SyncQuery.Scan(asked.domain(), range, nextRecordBytes()));
+  }
+
+  private List<Range> inSpan(Domain domain, List<Range> ranges) {
+    return ranges.stream().map(span.in(domain)::intersect).toList();
+  }
+
+  /** Answers begin small and grow, so that a peer on a slow line makes progress from the start. */
+  private int nextRecordBytes() {
+    int bytes = Math.min(recordBytes, shared.maxRecordBytes().getAsInt());
+    recordBytes = Math.min(MAX_RECORD_BYTES, 2 * recordBytes);
+    return bytes;
+  }
+
+  private Future<SyncAnswer> sketch(SyncRequest.Sketch asked) {
+    Sketch cached = shared.sketches().get(session, asked.domain(), asked.ranges());
+    if (cached != null) {
+      return symbols(asked, cached);
+    }
+    Bytes saltOfKeys = salt;
+    return replica
+        .ask(new SyncQuery.ShortKeys(asked.domain(), inSpan(asked.domain(), asked.ranges()), salt))
+        .compose(
+            found -> {
+              if (found.more()) {
+                return Future.succeededFuture(TOO_MANY);
+              }
+              Sketch sketch = new Sketch(found.shortKeys());
+              // Another Hello may have come meanwhile.
+              if (saltOfKeys.equals(salt)) {
+                shared
+                    .sketches()
+                    .put(session, asked.domain(), asked.ranges(), sketch, replica.nowMs());
+              }
+              return symbols(asked, sketch);
+            });
+  }
+
+  private Future<SyncAnswer> symbols(SyncRequest.Sketch asked, Sketch sketch) {
+    return shared
+        .workers()
+        .run(() -> new SyncAnswer.Sketch(sketch.symbols(asked.from(), asked.count()).encode()));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.network.PeerCommand.Refused;
+import dev.parley.node.replication.HostVerticle;
+import dev.parley.node.replication.verification.RecordVerifier;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.Message;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Anti-entropy: compares this node with its peers, and pulls the records that gossip has missed.
+ *
+ * <p>{@link Sync} schedules the sessions, and {@link SyncServer} answers those of peers. Both reach
+ * the store through {@link RecordVerifier}, which asks the readers for digests and sends verified
+ * records to the writer, over the event bus. {@link SiblingPositions} tells the event feed how far
+ * each sibling has been replicated.
+ *
+ * <p>Deploy it before the host listens, so that the first peer already learns of its protocols.
+ */
+public final class SyncVerticle extends HostVerticle {
+
+  private final Host host;
+  private final Addresses addresses;
+  private final RecordVerifier verifier;
+  private final SyncOptions options;
+  private final Predicate<PeerId> isSibling;
+  private final Function<PeerId, Future<Void>> authorize;
+  private Sync sync;
+  private boolean comparing;
+
+  /**
+   * @param authorize runs before each session, and fails if the peer may no longer replicate
+   */
+  public SyncVerticle(
+      Host host,
+      Addresses addresses,
+      RecordVerifier verifier,
+      SyncOptions options,
+      Predicate<PeerId> isSibling,
+      Function<PeerId, Future<Void>> authorize) {
+    super(host.loop());
+    this.host = host;
+    this.addresses = addresses;
+    this.verifier = verifier;
+    this.options = options;
+    this.isSibling = isSibling;
+    this.authorize = authorize;
+  }
+
+  @Override
+  protected Future<?> startOnLoop() {
+    sync = new Sync(host, verifier, options);
+    sync.beforeEachSession(authorize);
+    sync.confirm(new SiblingPositions(host, isSibling, vertx.eventBus(), addresses));
+    sync.start();
+    return consume(addresses.comparisons(), this::compare);
+  }
+
+  /** Lists the differences from a peer for an operator, without storing anything. */
+  private void compare(Message<String> request) {
+    PeerId peer;
+    try {
+      peer = PeerId.parse(request.body());
+    } catch (Malformed e) {
+      request.fail(Refused.INVALID.ordinal(), e.getMessage());
+      return;
+    }
+    if (host.connection(peer) == null) {
+      request.fail(Refused.UNKNOWN.ordinal(), "this peer is not connected");
+    } else if (comparing) {
+      request.fail(
+          Refused.BUSY.ordinal(), "another comparison is running: try again when it is done");
+    } else {
+      comparing = true;
+      sync.differences(peer)
+          .onComplete(done -> comparing = false)
+          .onComplete(
+              request::reply,
+              failure -> request.fail(Refused.PEER_FAILED.ordinal(), failure.getMessage()));
+    }
+  }
+
+  /** Returns the running protocol, for use on the host's loop. */
+  public Sync sync() {
+    return sync;
+  }
+
+  @Override
+  protected Future<?> stopOnLoop() {
+    sync.close();
+    return Future.succeededFuture();
+  }
+}

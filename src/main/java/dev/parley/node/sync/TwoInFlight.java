@@ -1,0 +1,22 @@
+package dev.parley.node.sync;
+
+import io.vertx.core.Future;
+import java.util.function.Supplier;
+
+/**
+ * Runs tasks in order, at most two at a time: the writer always has work and is never flooded. For
+ * one loop only.
+ */
+final class TwoInFlight {
+
+  private Future<?> last = Future.succeededFuture();
+  private Future<?> beforeLast = Future.succeededFuture();
+
+  /** If a task fails, those after it fail too. */
+  <T> Future<T> run(Supplier<Future<T>> task) {
+    Future<T> next = beforeLast.compose(done -> task.get());
+    beforeLast = last;
+    last = next;
+    return next;
+  }
+}

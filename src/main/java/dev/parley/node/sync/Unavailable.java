@@ -1,0 +1,43 @@
+package dev.parley.node.sync;
+
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.sync.wire.UnknownDomain;
+import io.vertx.core.eventbus.ReplyException;
+
+/** One request or query has failed. The stream stays usable, and other ranges may work. */
+final class Unavailable extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private Unavailable(String message, Throwable cause) {
+    super(message, cause, false, false);
+  }
+
+  /** The failure of a read from this node's store. */
+  static Unavailable here(Throwable cause) {
+    return new Unavailable(cause.getMessage(), cause);
+  }
+
+  /** The failure of a sketch whose ranges have got many records since they were counted. */
+  static Unavailable changed() {
+    return new Unavailable("a range has other records than were announced", null);
+  }
+
+  /** The failure for an error answer: of this class, unless the peer did not understand. */
+  static RuntimeException of(SyncAnswer.Error error) {
+    String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
+    return switch (error.code()) {
+      case SyncServer.MALFORMED -> new Libp2pException(Reason.UNSUPPORTED, message);
+      case UnknownDomain.CODE -> new UnknownDomain();
+      default -> new Unavailable(message, null);
+    };
+  }
+
+  /** Whether this node's store caused a failure, and not the peer or the connection. */
+  static boolean isLocal(Throwable failure) {
+    return failure instanceof ReplyException
+        || failure instanceof Unavailable && failure.getCause() != null;
+  }
+}

@@ -1,0 +1,215 @@
+package dev.parley.node.sync.wire;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.sync.sketch.Symbols;
+import dev.parley.protocol.codec.CborOutput;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Range;
+import java.util.List;
+
+/**
+ * Encodes requests and answers in CBOR: a map of one entry, whose key is the name of the request.
+ * Fields must be complete and in the order of the specification.
+ */
+public final class SyncCodec {
+
+  /** The largest frame. */
+  public static final int MAX_FRAME = 16 << 20;
+
+  /** All inner nodes of a tree. */
+  public static final int MAX_PARENTS = 256;
+
+  public static final int MAX_BUCKETS = 65_536;
+
+  public static final int MAX_ITEMS = 65_536;
+
+  /** Keys or short keys of one request. */
+  public static final int MAX_KEYS = 65_536;
+
+  /** Records of an answer or a push: 4 MiB of the smallest records. */
+  static final int MAX_RECORDS = 32_768;
+
+  /** Ranges of one request: the parts of 16 ranges. */
+  public static final int MAX_RANGES = 256;
+
+  /** More records than any store has, and far from an overflow when counts are added. */
+  static final long MAX_COUNT = 1L << 48;
+
+  private SyncCodec() {}
+
+  private static String name(SyncRequest<?> request) {
+    return request.getClass().getSimpleName();
+  }
+
+  public static byte[] encode(SyncRequest<?> request) {
+    CborOutput out = new CborOutput(256).map(1).key(name(request));
+    if (request instanceof SyncRequest.Level1 level1) {
+      domain(out.map(1), level1.domain());
+    } else if (request instanceof SyncRequest.Leaves leaves) {
+      domain(out.map(2), leaves.domain()).key("parents").bytes(leaves.parents());
+    } else if (request instanceof SyncRequest.Items items) {
+      domain(out.map(2), items.domain())
+          .key("buckets")
+          .array(items.buckets(), bucket -> out.uint(bucket));
+    } else if (request instanceof SyncRequest.Records records) {
+      domain(out.map(2), records.domain()).key("keys").array(records.keys(), out::bytes);
+    } else if (request instanceof SyncRequest.Push push) {
+      domain(out.map(2), push.domain()).key("records").array(push.records(), out::bytes);
+    } else if (request instanceof SyncRequest.Hello hello) {
+      out.map(2).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
+    } else if (request instanceof SyncRequest.Cutoff cutoff) {
+      domain(out.map(1), cutoff.domain());
+    } else if (request instanceof SyncRequest.Digests digests) {
+      ranges(domain(out.map(2), digests.domain()), digests.ranges());
+    } else if (request instanceof SyncRequest.Sketch sketch) {
+      ranges(domain(out.map(4), sketch.domain()), sketch.ranges());
+      out.key("from").uint(sketch.from()).key("count").uint(sketch.count());
+    } else if (request instanceof SyncRequest.Fetch fetch) {
+      ranges(domain(out.map(3), fetch.domain()), fetch.ranges());
+      out.key("short").bytes(fetch.shortKeys());
+    } else if (request instanceof SyncRequest.Scan scan) {
+      range(domain(out.map(2), scan.domain()).key("range"), scan.range());
+    } else {
+      out.map(0);
+    }
+    return out.toArray();
+  }
+
+  /** Encodes the answer to a request. */
+  public static byte[] encode(SyncRequest<?> request, SyncAnswer answer) {
+    if (answer instanceof SyncAnswer.Error error) {
+      return encode(error);
+    }
+    CborOutput out = new CborOutput(expectedSize(answer)).map(1).key(name(request));
+    if (answer instanceof SyncAnswer.Roots roots) {
+      out.map(3).key("roots").array(roots.roots(), out::bytes);
+      out.key("counts").array(roots.counts(), out::uint);
+      out.key("cutoff").uint(roots.cutoffMs());
+    } else if (answer instanceof SyncAnswer.Hashes hashes) {
+      out.map(1).key("hashes").bytes(hashes.hashes());
+    } else if (answer instanceof SyncAnswer.Items items) {
+      out.map(2).key("items").array(items.items(), out::bytes).key("more").bool(items.more());
+    } else if (answer instanceof SyncAnswer.Records records) {
+      out.map(2).key("records").array(records.records(), out::bytes);
+      out.key("more").bool(records.more());
+    } else if (answer instanceof SyncAnswer.Push push) {
+      out.map(3).key("stored").uint(push.stored()).key("known").uint(push.known());
+      out.key("refused").uint(push.refused());
+    } else if (answer instanceof SyncAnswer.Hello hello) {
+      out.map(3).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
+      out.key("edge").uint(hello.edgeMs());
+    } else if (answer instanceof SyncAnswer.Cutoff cutoff) {
+      out.map(1).key("cutoff").uint(cutoff.cutoffMs());
+    } else if (answer instanceof SyncAnswer.Digests digests) {
+      out.map(1).key("digests");
+      out.array(digests.digests(), one -> out.array(2).uint(one.count()).bytes(one.hash()).end());
+    } else if (answer instanceof SyncAnswer.Sketch sketch) {
+      out.map(1).key("symbols").bytes(sketch.symbols());
+    } else {
+      throw new IllegalArgumentException("not an answer for peers: " + answer);
+    }
+    return out.toArray();
+  }
+
+  /** So that an answer of megabytes is not copied again and again while it grows. */
+  private static int expectedSize(SyncAnswer answer) {
+    return answer instanceof SyncAnswer.Records found
+        ? 64 + found.records().stream().mapToInt(record -> record.length + 5).sum()
+        : 1024;
+  }
+
+  public static byte[] encode(SyncAnswer.Error error) {
+    CborOutput out = new CborOutput(64).map(1).key("Error");
+    return out.map(2).key("code").text(error.code()).key("message").text(error.message()).toArray();
+  }
+
+  /** The name of a request, without reading its fields. */
+  public static String requestName(byte[] encoded) {
+    try (SyncFields in = new SyncFields(encoded)) {
+      return in.name();
+    }
+  }
+
+  public static SyncRequest<?> decodeRequest(byte[] encoded) {
+    try (SyncFields in = new SyncFields(encoded)) {
+      return readRequest(in);
+    }
+  }
+
+  private static SyncRequest<?> readRequest(SyncFields in) {
+    String name = in.name();
+    SyncRequest<?> request =
+        switch (name) {
+          case "Roots" -> in.fields(0, SyncRequest.Roots::new);
+          case "Level1" -> in.fields(1, () -> new SyncRequest.Level1(in.domain()));
+          case "Leaves" ->
+              in.fields(
+                  2, () -> new SyncRequest.Leaves(in.domain(), in.bytes("parents", MAX_PARENTS)));
+          case "Items" ->
+              in.fields(
+                  2,
+                  () ->
+                      new SyncRequest.Items(
+                          in.domain(), in.numbers("buckets", MAX_BUCKETS, MAX_BUCKETS - 1)));
+          case "Records" -> in.fields(2, () -> new SyncRequest.Records(in.domain(), in.keys()));
+          case "Push" -> in.fields(2, () -> new SyncRequest.Push(in.domain(), in.records()));
+          case "Hello" ->
+              in.fields(2, () -> new SyncRequest.Hello(in.nonce(), in.number("cutoff")));
+          case "Cutoff" -> in.fields(1, () -> new SyncRequest.Cutoff(in.domain()));
+          case "Digests" -> in.fields(2, () -> new SyncRequest.Digests(in.domain(), in.ranges()));
+          case "Sketch" ->
+              in.fields(
+                  4,
+                  () ->
+                      new SyncRequest.Sketch(
+                          in.domain(),
+                          in.ranges(),
+                          in.number("from", Integer.MAX_VALUE - Symbols.MAX),
+                          in.number("count", Symbols.MAX)));
+          case "Fetch" ->
+              in.fields(
+                  3,
+                  () ->
+                      new SyncRequest.Fetch(
+                          in.domain(), in.ranges(), in.bytes("short", Long.BYTES * MAX_KEYS)));
+          case "Scan" -> in.fields(2, () -> new SyncRequest.Scan(in.domain(), in.range()));
+          default -> throw new Malformed("sync", "has no request with this name");
+        };
+    in.end();
+    return request;
+  }
+
+  /** Decodes the answer to a request: of the type that belongs to it, or an error. */
+  public static SyncAnswer decodeAnswer(SyncRequest<?> request, byte[] encoded) {
+    try (SyncFields in = new SyncFields(encoded)) {
+      return readAnswer(request, in);
+    }
+  }
+
+  private static SyncAnswer readAnswer(SyncRequest<?> request, SyncFields in) {
+    String name = in.name();
+    SyncAnswer answer;
+    if (name.equals("Error")) {
+      answer = in.fields(2, () -> new SyncAnswer.Error(in.text("code"), in.text("message")));
+    } else if (name.equals(name(request))) {
+      answer = in.answer(name);
+    } else {
+      throw new Malformed("sync", "is not the answer to this request");
+    }
+    in.end();
+    return answer;
+  }
+
+  private static CborOutput domain(CborOutput out, Domain domain) {
+    return out.key("domain").uint(domain.ordinal());
+  }
+
+  private static void ranges(CborOutput out, List<Range> ranges) {
+    out.key("ranges").array(ranges, range -> range(out, range));
+  }
+
+  private static void range(CborOutput out, Range range) {
+    out.array(2).bytes(Range.encodeBound(range.from())).bytes(Range.encodeBound(range.to())).end();
+  }
+}

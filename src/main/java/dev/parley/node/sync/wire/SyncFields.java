@@ -1,0 +1,219 @@
+package dev.parley.node.sync.wire;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.sync.sketch.Symbols;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.codec.CborInput;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** Reads the fields of one message in their order, each within its limits. */
+final class SyncFields implements AutoCloseable {
+
+  private static final int DIGEST = 32;
+  private static final int HASHES = 256 * DIGEST;
+  private static final int MAX_TEXT = 256;
+  private static final int MAX_SYMBOL_BYTES = Symbols.MAX * Symbols.MAX_BYTES;
+
+  private final CborInput in;
+
+  SyncFields(byte[] encoded) {
+    in = new CborInput(encoded);
+  }
+
+  String name() {
+    require(in.map() == 1);
+    return in.key();
+  }
+
+  <T> T fields(int count, Supplier<T> read) {
+    require(in.map() == count);
+    return read.get();
+  }
+
+  void end() {
+    in.end();
+  }
+
+  @Override
+  public void close() {
+    in.close();
+  }
+
+  SyncAnswer answer(String name) {
+    return switch (name) {
+      case "Roots" -> fields(3, this::roots);
+      case "Level1" -> hashes(HASHES);
+      case "Leaves" -> hashes(SyncCodec.MAX_PARENTS * HASHES);
+      case "Items" -> fields(2, () -> new SyncAnswer.Items(items(), more()));
+      case "Records", "Fetch", "Scan" -> fields(2, () -> new SyncAnswer.Records(records(), more()));
+      case "Push" ->
+          fields(
+              3,
+              () ->
+                  new SyncAnswer.Push(
+                      number("stored", SyncCodec.MAX_RECORDS),
+                      number("known", SyncCodec.MAX_RECORDS),
+                      number("refused", SyncCodec.MAX_RECORDS)));
+      case "Hello" ->
+          fields(3, () -> new SyncAnswer.Hello(nonce(), number("cutoff"), number("edge")));
+      case "Cutoff" -> fields(1, () -> new SyncAnswer.Cutoff(number("cutoff")));
+      case "Digests" -> fields(1, () -> new SyncAnswer.Digests(digests()));
+      case "Sketch" ->
+          fields(1, () -> new SyncAnswer.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
+      default -> throw new Malformed("sync", "no answer has this name");
+    };
+  }
+
+  private SyncAnswer hashes(int maxBytes) {
+    return fields(1, () -> new SyncAnswer.Hashes(bytes("hashes", maxBytes).toArray()));
+  }
+
+  Domain domain() {
+    int number = number("domain", Domain.LAST_POSSIBLE_NUMBER);
+    if (!Domain.isKnown(number)) {
+      throw new UnknownDomain();
+    }
+    return Domain.of(number);
+  }
+
+  /** Ranges in ascending order that do not overlap. */
+  List<Range> ranges() {
+    field("ranges");
+    List<Range> ranges = list(SyncCodec.MAX_RANGES, i -> bounds());
+    for (int i = 1; i < ranges.size(); i++) {
+      require(ranges.get(i - 1).to().compareTo(ranges.get(i).from()) <= 0);
+    }
+    return ranges;
+  }
+
+  Range range() {
+    field("range");
+    return bounds();
+  }
+
+  private Range bounds() {
+    require(in.array() == 2);
+    BigInteger from = Range.decodeBound(in.bytes(Range.POSITION_LENGTH));
+    BigInteger to = Range.decodeBound(in.bytes(Range.POSITION_LENGTH));
+    require(from.compareTo(to) <= 0);
+    return new Range(from, to);
+  }
+
+  List<Integer> numbers(String name, int maxCount, int max) {
+    field(name);
+    return list(maxCount, i -> in.uint(max));
+  }
+
+  long number(String name) {
+    field(name);
+    return in.uint();
+  }
+
+  int number(String name, int max) {
+    field(name);
+    return in.uint(max);
+  }
+
+  Bytes bytes(String name, int max) {
+    field(name);
+    return Bytes.of(in.bytes(max));
+  }
+
+  String text(String name) {
+    field(name);
+    return in.text(MAX_TEXT);
+  }
+
+  Bytes nonce() {
+    Bytes nonce = bytes("nonce", SyncRequest.Hello.NONCE_LENGTH);
+    require(nonce.length() == SyncRequest.Hello.NONCE_LENGTH);
+    return nonce;
+  }
+
+  List<Hash> keys() {
+    field("keys");
+    return list(SyncCodec.MAX_KEYS, i -> Hash.of(in.bytes(Hash.LENGTH)));
+  }
+
+  List<byte[]> records() {
+    field("records");
+    return list(SyncCodec.MAX_RECORDS, i -> in.bytes(Limits.RECORD_BYTES));
+  }
+
+  List<byte[]> items() {
+    field("items");
+    return list(
+        SyncCodec.MAX_ITEMS,
+        i -> {
+          byte[] item = in.bytes(Fingerprint.ITEM_LENGTH);
+          require(item.length == Fingerprint.ITEM_LENGTH);
+          return item;
+        });
+  }
+
+  boolean more() {
+    field("more");
+    return in.bool();
+  }
+
+  /**
+   * A root and a count for each domain of the peer, which may have more or fewer than this node.
+   */
+  private SyncAnswer.Roots roots() {
+    field("roots");
+    List<Bytes> roots = list(Domain.LAST_POSSIBLE_NUMBER + 1, i -> digest(DIGEST));
+    field("counts");
+    List<Long> counts = list(roots.size(), i -> in.uint());
+    require(!roots.isEmpty() && counts.size() == roots.size());
+    return new SyncAnswer.Roots(roots, counts, number("cutoff"));
+  }
+
+  private List<RangeDigest> digests() {
+    field("digests");
+    return list(
+        SyncCodec.MAX_RANGES,
+        i -> {
+          require(in.array() == 2);
+          long count = in.uint();
+          require(count <= SyncCodec.MAX_COUNT);
+          return new RangeDigest(count, digest(ShortDigests.LENGTH));
+        });
+  }
+
+  private Bytes digest(int length) {
+    byte[] digest = in.bytes(length);
+    require(digest.length == length);
+    return Bytes.of(digest);
+  }
+
+  private <T> List<T> list(int maxCount, IntFunction<T> read) {
+    int count = in.array();
+    require(count <= maxCount);
+    List<T> list = new ArrayList<>(Math.min(count, 1_024));
+    for (int i = 0; i < count; i++) {
+      list.add(read.apply(i));
+    }
+    return list;
+  }
+
+  private void field(String name) {
+    require(in.key().equals(name));
+  }
+
+  private static void require(boolean condition) {
+    if (!condition) {
+      throw new Malformed("sync", "has fields that are missing, out of order or out of bounds");
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package dev.parley.node.sync.wire;
+
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.sync.Range;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * A request to a peer. Its simple class name is its name in the protocol.
+ *
+ * @param <A> the type of the answer
+ */
+public sealed interface SyncRequest<A extends SyncAnswer> {
+
+  /** The roots of all trees. */
+  record Roots() implements SyncRequest<SyncAnswer.Roots> {}
+
+  /** The 256 inner nodes of a tree. */
+  record Level1(Domain domain) implements SyncRequest<SyncAnswer.Hashes> {}
+
+  /**
+   * The 256 leaves below each of some inner nodes.
+   *
+   * @param parents numbers of the inner nodes, one byte each
+   */
+  record Leaves(Domain domain, Bytes parents) implements SyncRequest<SyncAnswer.Hashes> {}
+
+  /** The items in some buckets. */
+  record Items(Domain domain, List<Integer> buckets) implements SyncRequest<SyncAnswer.Items> {
+
+    public Items {
+      buckets = List.copyOf(buckets);
+    }
+  }
+
+  /** Records by key. */
+  record Records(Domain domain, List<Hash> keys) implements SyncRequest<SyncAnswer.Records> {
+
+    public Records {
+      keys = List.copyOf(keys);
+    }
+  }
+
+  /** Sends records that the peer does not have. */
+  record Push(Domain domain, List<byte[]> records) implements SyncRequest<SyncAnswer.Push> {
+
+    public Push {
+      records = List.copyOf(records);
+    }
+  }
+
+  /** Begins a session of version 2. Both nonces make the salt of its short keys. */
+  record Hello(Bytes nonce, long cutoffMs) implements SyncRequest<SyncAnswer.Hello> {
+
+    public static final int NONCE_LENGTH = 16;
+
+    public static Bytes newNonce(Random random) {
+      byte[] nonce = new byte[NONCE_LENGTH];
+      random.nextBytes(nonce);
+      return Bytes.of(nonce);
+    }
+  }
+
+  /** The time before which the records of a domain are deleted. */
+  record Cutoff(Domain domain) implements SyncRequest<SyncAnswer.Cutoff> {}
+
+  /** The {@linkplain ShortDigests short digest} of each range. */
+  record Digests(Domain domain, List<Range> ranges) implements SyncRequest<SyncAnswer.Digests> {
+    public Digests {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /** Coded symbols of the short keys of some ranges. */
+  record Sketch(Domain domain, List<Range> ranges, int from, int count)
+      implements SyncRequest<SyncAnswer.Sketch> {
+    public Sketch {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /** Records of some ranges by short key, in the order of their positions. */
+  record Fetch(Domain domain, List<Range> ranges, Bytes shortKeys)
+      implements SyncRequest<SyncAnswer.Records> {
+    public Fetch {
+      ranges = List.copyOf(ranges);
+    }
+  }
+
+  /** The first records of a range, in the order of their positions. */
+  record Scan(Domain domain, Range range) implements SyncRequest<SyncAnswer.Records> {}
+}

@@ -1,0 +1,2 @@
+/** The hybrid logical clock (HLC), whose timestamps order records across nodes. */
+package dev.parley.protocol.clock;

@@ -1,0 +1,137 @@
+package dev.parley.protocol.codec;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
+import dev.parley.protocol.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Jackson's CBOR generator, reduced to the calls that give the canonical form. Left to itself,
+ * Jackson writes maps and arrays without a length, and long texts in chunks. Here each has its
+ * length in front, and Jackson checks that maps and arrays get as many entries as they declare.
+ */
+public final class CborOutput {
+
+  private static final CBORFactory FACTORY = new CBORFactory();
+
+  private interface Write {
+    void to(CBORGenerator generator) throws IOException;
+  }
+
+  private final ByteArrayOutputStream bytes;
+  private final CBORGenerator generator;
+
+  public CborOutput(int expectedSize) {
+    bytes = new ByteArrayOutputStream(expectedSize);
+    try {
+      generator = FACTORY.createGenerator(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Begins a map, which lasts until {@link #end} or the end of the output. */
+  public CborOutput map(int entries) {
+    return write(out -> out.writeStartObject(null, entries));
+  }
+
+  /** Begins an array, which lasts until {@link #end} or the end of the output. */
+  public CborOutput array(int items) {
+    return write(out -> out.writeStartArray(null, items));
+  }
+
+  /** A whole array, of which {@code item} writes each item. */
+  public <T> CborOutput array(Collection<T> items, Consumer<T> item) {
+    array(items.size());
+    items.forEach(item);
+    return end();
+  }
+
+  /** Ends the innermost map or array. */
+  public CborOutput end() {
+    return write(
+        generator.getOutputContext().inArray()
+            ? CBORGenerator::writeEndArray
+            : CBORGenerator::writeEndObject);
+  }
+
+  /** The key of a map's next entry: a short name. */
+  public CborOutput key(String name) {
+    return write(out -> out.writeFieldName(name));
+  }
+
+  /** A key that is encoded already. */
+  public CborOutput key(SerializableString name) {
+    return write(out -> out.writeFieldName(name));
+  }
+
+  public CborOutput uint(long value) {
+    if (value < 0) {
+      throw new IllegalArgumentException("negative: " + value);
+    }
+    return write(out -> out.writeNumber(value));
+  }
+
+  public CborOutput bytes(Bytes value) {
+    return bytes(value.view());
+  }
+
+  public CborOutput bytes(byte[] value) {
+    return write(out -> out.writeBinary(value));
+  }
+
+  public CborOutput text(String value) {
+    return text(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A text that is UTF-8 already. Jackson writes that in one piece, unlike a long String. */
+  public CborOutput text(byte[] utf8) {
+    return write(out -> out.writeUTF8String(utf8, 0, utf8.length));
+  }
+
+  public CborOutput bool(boolean value) {
+    return write(out -> out.writeBoolean(value));
+  }
+
+  public CborOutput nil() {
+    return write(CBORGenerator::writeNull);
+  }
+
+  /** How many bytes there are. */
+  public int size() {
+    return bytes.size() + generator.getOutputBuffered();
+  }
+
+  /** Ends all open maps and arrays, and the output. */
+  public byte[] toArray() {
+    write(CBORGenerator::close);
+    return bytes.toByteArray();
+  }
+
+  /** Ends the output with the items that it still lacks, which are CBOR already. */
+  public byte[] toArray(List<byte[]> lastItems) {
+    // Jackson cannot count items that it has not written.
+    generator.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
+    write(CBORGenerator::close);
+    lastItems.forEach(bytes::writeBytes);
+    return bytes.toByteArray();
+  }
+
+  /** The output is in memory, so Jackson fails only if calls come in a wrong order or number. */
+  private CborOutput write(Write call) {
+    try {
+      call.to(generator);
+      return this;
+    } catch (IOException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package dev.parley.protocol.codec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/** Writes JSON into memory with Jackson's generator, in the API's formats for bytes and numbers. */
+public final class JsonWriter {
+
+  private static final JsonFactory FACTORY =
+      new JsonFactoryBuilder()
+          .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+          .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+          .build();
+
+  private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
+
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  private final ByteArrayOutputStream out;
+  private final JsonGenerator generator;
+  private boolean keepsUnpairedSurrogates;
+
+  public JsonWriter(int expectedSize) {
+    out = new ByteArrayOutputStream(expectedSize);
+    try {
+      generator = FACTORY.createGenerator(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Returns a writer whose strings are exactly those of JavaScript's JSON.stringify, because that
+   * text is hashed. It escapes unpaired surrogates instead of replacing them.
+   */
+  public static JsonWriter likeJavaScript(int expectedSize) {
+    JsonWriter json = new JsonWriter(expectedSize);
+    json.keepsUnpairedSurrogates = true;
+    return json;
+  }
+
+  public JsonWriter object() {
+    return write(generator::writeStartObject);
+  }
+
+  public JsonWriter end() {
+    return write(generator::writeEndObject);
+  }
+
+  public JsonWriter array() {
+    return write(generator::writeStartArray);
+  }
+
+  public JsonWriter endArray() {
+    return write(generator::writeEndArray);
+  }
+
+  public JsonWriter name(String name) {
+    return write(() -> generator.writeFieldName(name));
+  }
+
+  public JsonWriter field(String name, String value) {
+    return name(name).string(value);
+  }
+
+  public JsonWriter field(String name, long value) {
+    return name(name).number(value);
+  }
+
+  public JsonWriter field(String name, boolean value) {
+    return name(name).bool(value);
+  }
+
+  public JsonWriter field(String name, Bytes value) {
+    return name(name).hex(value);
+  }
+
+  public JsonWriter field(String name, Address value) {
+    return name(name).address(value);
+  }
+
+  public JsonWriter string(String value) {
+    return keepsUnpairedSurrogates && UNPAIRED_SURROGATE.matcher(value).find()
+        ? write(() -> generator.writeRawValue(quoteWithSurrogates(value)))
+        : utf8(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * A generator for characters passes all surrogates through, whereas one for bytes escapes pairs
+   * too.
+   */
+  private static String quoteWithSurrogates(String value) throws IOException {
+    StringWriter quoted = new StringWriter();
+    try (JsonGenerator characters = FACTORY.createGenerator(quoted)) {
+      characters.writeString(value);
+    }
+    return UNPAIRED_SURROGATE
+        .matcher(quoted.toString())
+        .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
+  }
+
+  /** A string that is UTF-8 already. */
+  public JsonWriter utf8(byte[] value) {
+    return write(() -> generator.writeUTF8String(value, 0, value.length));
+  }
+
+  public JsonWriter hex(Bytes value) {
+    return write(() -> generator.writeString(value.toHex()));
+  }
+
+  public JsonWriter address(Address value) {
+    return write(() -> generator.writeString(value.toString()));
+  }
+
+  public JsonWriter base64(Bytes value) {
+    return utf8(Base64.getEncoder().encode(value.view()));
+  }
+
+  /** A decimal string: a number in a JavaScript client would lose bits. */
+  public JsonWriter decimal(long value) {
+    return string(Long.toString(value));
+  }
+
+  public JsonWriter number(long value) {
+    return write(() -> generator.writeNumber(value));
+  }
+
+  public JsonWriter number(BigDecimal value) {
+    return write(() -> generator.writeNumber(value.toPlainString()));
+  }
+
+  public JsonWriter bool(boolean value) {
+    return write(() -> generator.writeBoolean(value));
+  }
+
+  public JsonWriter nullValue() {
+    return write(generator::writeNull);
+  }
+
+  /** A value that is JSON already. */
+  public JsonWriter json(Bytes value) {
+    return write(
+        () -> {
+          // The generator takes no raw bytes, so it writes only the separator.
+          generator.writeRawValue("");
+          generator.flush();
+          out.write(value.view());
+        });
+  }
+
+  public int size() {
+    return out.size() + generator.getOutputBuffered();
+  }
+
+  /** Returns the output. Nothing may be written after this call. */
+  public byte[] toBytes() {
+    write(generator::close);
+    return out.toByteArray();
+  }
+
+  /** The output so far. */
+  @Override
+  public String toString() {
+    write(generator::flush);
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  private JsonWriter write(Write step) {
+    try {
+      step.run();
+      return this;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

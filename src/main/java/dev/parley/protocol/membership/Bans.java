@@ -1,0 +1,94 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.base.Chunks;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the removals that also revoke joins which they have not seen. Without that rule, a removed
+ * user could return by signing a new join with an old link. Ops are identified by their index in
+ * the graph.
+ */
+final class Bans {
+
+  private final GroupGraph graph;
+  private final boolean isListed;
+  private final Pasts pasts;
+
+  /** The bans in force for each user, the earliest first. */
+  private final Map<Address, List<Integer>> byTarget;
+
+  Bans(GroupGraph graph, BitSet byAdmins) {
+    GroupOp create = graph.op(0);
+    this.graph = graph;
+    isListed = Group.of(create, "").isListed();
+    pasts = new Pasts(graph);
+    byTarget =
+        byAdmins.stream()
+            .boxed()
+            .filter(op -> graph.op(op).isBanIn(create))
+            .sorted(Comparator.comparing(graph::op, GroupOp.EARLIEST_FIRST))
+            .collect(
+                Collectors.groupingBy(
+                    op -> graph.op(op).target(), Collectors.toCollection(ArrayList::new)));
+    if (isListed) {
+      liftBy(addsOfBannedUsers(byAdmins));
+    }
+  }
+
+  BitSet inForce() {
+    BitSet all = new BitSet();
+    byTarget.values().forEach(bans -> bans.forEach(all::set));
+    return all;
+  }
+
+  /** Returns the earliest ban of each join that has one. */
+  Map<Integer, Integer> revokersOf(BitSet limitedOps) {
+    if (graph.op(0).kind() == ChatKind.NETWORK) {
+      // The target of a roster's ban is locked out whatever joins it has.
+      return Map.of();
+    }
+    Map<Integer, Integer> revokers = new HashMap<>();
+    for (List<Integer> joins : Chunks.of(addsOfBannedUsers(limitedOps), Pasts.AT_ONCE)) {
+      pasts.mark(joins, 0);
+      for (int i = 0; i < joins.size(); i++) {
+        for (int ban : bansOfTarget(joins.get(i))) {
+          // A join names only its link, so it is after a ban exactly if its link is.
+          if (isListed || !pasts.isBefore(ban, i)) {
+            revokers.put(joins.get(i), ban);
+            break;
+          }
+        }
+      }
+    }
+    return revokers;
+  }
+
+  /** The link of a listed group is public, so only an admin's later add lifts a ban there. */
+  private void liftBy(List<Integer> adminsAdds) {
+    for (List<Integer> adds : Chunks.of(adminsAdds, Pasts.AT_ONCE)) {
+      pasts.mark(adds, 0);
+      IntStream.range(0, adds.size())
+          .forEach(i -> bansOfTarget(adds.get(i)).removeIf(ban -> pasts.isBefore(ban, i)));
+    }
+  }
+
+  private List<Integer> addsOfBannedUsers(BitSet ops) {
+    return ops.stream()
+        .filter(op -> graph.op(op).isAdd() && !bansOfTarget(op).isEmpty())
+        .boxed()
+        .toList();
+  }
+
+  private List<Integer> bansOfTarget(int op) {
+    return byTarget.getOrDefault(graph.op(op).target(), List.of());
+  }
+}

@@ -1,0 +1,46 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+
+/**
+ * A role granted by an Add or Create that counts, and the period in which it was valid.
+ *
+ * @param place the op's place in its group
+ * @param role the role that the op gave its target
+ * @param by the op's author
+ * @param from the time at which it took effect
+ * @param until the time at which another op revoked it, {@link #OPEN} if none did
+ * @param removed whether somebody else revoked it
+ * @param power whether ops that its target signs can still count by it. An admin who has left keeps
+ *     this power until a more senior admin acts, because another device may not know of the leave
+ */
+public record Grant(
+    Seniority place, Role role, Address by, long from, long until, boolean removed, boolean power) {
+
+  public static final long OPEN = Long.MAX_VALUE;
+
+  /** The grant of a new Add. */
+  public static Grant of(Seniority place, GroupOp op, long from) {
+    return new Grant(place, op.role(), op.author(), from, OPEN, false, op.makesAdmin());
+  }
+
+  public boolean isOpen() {
+    return until == OPEN;
+  }
+
+  public boolean isAdmin() {
+    return role == Role.ADMIN;
+  }
+
+  /** This grant, revoked by an op unless it was revoked earlier. It never ends before it begins. */
+  public Grant revokedBy(GroupOp op) {
+    return op.hlc() < until
+        ? new Grant(place, role, by, from, Math.max(from, op.hlc()), !op.isGivingUp(), power)
+        : this;
+  }
+
+  public Grant withoutPower() {
+    return power ? new Grant(place, role, by, from, until, removed, false) : this;
+  }
+}

@@ -1,0 +1,41 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Term;
+
+/**
+ * The kind and title of a group. The kind never changes, because the chat id derives from it.
+ *
+ * @param takesResponses whether it is a channel in which all members may send messages
+ * @param isListed whether everybody in the network may join. Its creator is then a node
+ */
+public record Group(ChatKind kind, String title, boolean takesResponses, boolean isListed) {
+
+  public static Group of(GroupOp create, String title) {
+    boolean isChannel = create.kind() == ChatKind.CHANNEL;
+    return new Group(
+        create.kind(),
+        title,
+        isChannel && create.terms().has(Term.RESPONSES),
+        create.kind() != ChatKind.NETWORK && create.terms().has(Term.LISTED));
+  }
+
+  public Group withTitle(String next) {
+    return new Group(kind, next, takesResponses, isListed);
+  }
+
+  /**
+   * Whether a role may write: send files, and messages that are unread.
+   *
+   * @param role null for a non-member
+   */
+  public boolean mayWrite(Role role) {
+    return role == Role.ADMIN || role == Role.MEMBER && kind == ChatKind.GROUP;
+  }
+
+  /** Whether a role may send messages, if only responses. */
+  public boolean maySend(Role role) {
+    return mayWrite(role) || role == Role.MEMBER && takesResponses;
+  }
+}

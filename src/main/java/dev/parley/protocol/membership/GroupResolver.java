@@ -1,0 +1,296 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.base.Chunks;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.membership.Revocations.Revoker;
+import dev.parley.protocol.records.OpType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Computes a {@link GroupState} from all ops of a group. The rules are in the documentation of the
+ * protocol, under "Groups and channels"; the names here are those of the rules. The "past" of an op
+ * is the set of its ancestors.
+ *
+ * <p>Ops are identified by their index in the graph. The admins' ops are decided first, since they
+ * depend on nothing else; then the limited ops; then which Adds are revoked.
+ */
+final class GroupResolver {
+
+  private static final int CREATE = 0;
+  private static final int NONE = -1;
+
+  // Flags of an op, used while deciding which ops count by one Add of an admin.
+  private static final int AFTER_ADD = 1;
+  private static final int AFTER_END = 2;
+
+  /** The admin steps down in this op or in one of its ancestors. */
+  private static final int STEPPED_DOWN = 4;
+
+  /** The admin steps down in an ancestor of this op. */
+  private static final int AFTER_STEPPING_DOWN = 8;
+
+  private final GroupGraph graph;
+  private final int size;
+
+  /** The first op that is not a Create. */
+  private final int first;
+
+  private final Map<Address, List<Integer>> byAuthor = new HashMap<>();
+  private final Map<Address, List<Integer>> byTarget = new HashMap<>();
+
+  /** For each op: the oldest Add by which it counts, or {@link #NONE}. */
+  private final int[] power;
+
+  /** For each Add: whether it has an end. */
+  private final BitSet ended = new BitSet();
+
+  private final byte[] known;
+  private final Pasts pasts;
+
+  GroupResolver(GroupGraph graph) {
+    this.graph = graph;
+    size = graph.size();
+    power = new int[size];
+    known = new byte[size];
+    pasts = new Pasts(graph);
+    Arrays.fill(power, NONE);
+    int creates = 0;
+    while (creates < size && graph.op(creates).isCreate()) {
+      creates++;
+    }
+    first = creates;
+    for (int op = first; op < size; op++) {
+      byAuthor.computeIfAbsent(graph.op(op).author(), user -> new ArrayList<>(2)).add(op);
+      byTarget.computeIfAbsent(graph.op(op).target(), user -> new ArrayList<>(2)).add(op);
+    }
+  }
+
+  GroupState resolve() {
+    power[CREATE] = CREATE;
+    for (int op = 0; op < size; op++) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new CancellationException("interrupted while resolving a group");
+      }
+      // An op can only count by an older Add, so this op is already decided.
+      if (counts(op) && graph.op(op).makesAdmin()) {
+        judgeOpsBy(op);
+      }
+    }
+    BitSet byAdmins = select(this::counts);
+    LimitedResolver limited = new LimitedResolver(graph, byAdmins);
+    BitSet counting = (BitSet) byAdmins.clone();
+    counting.or(limited.counting());
+    Bans bans = new Bans(graph, byAdmins);
+    Map<Integer, Revoker> revoked = revoke(byAdmins, counting, limited, bans);
+    Set<Hash> countingIds = ids(counting);
+    Map<Hash, Hash> revokers = new HashMap<>();
+    revoked.forEach((add, revoker) -> revokers.put(graph.op(add).id(), revoker.op().id()));
+    Set<Hash> leaves = new HashSet<>(revokers.values());
+    leaves.removeIf(countingIds::contains);
+    int titled = titled();
+    return new GroupState(
+        Group.of(graph.op(CREATE), graph.op(titled).title()),
+        graph.place(titled),
+        heads(byAdmins),
+        countingIds,
+        ids(limited.counting()),
+        revokers,
+        leaves,
+        ids(bans.inForce()),
+        users(counting, revoked),
+        limitedAdds(limited, revoked));
+  }
+
+  /** Whether it is an admin's op that counts. */
+  private boolean counts(int op) {
+    return power[op] != NONE;
+  }
+
+  // Which ops of admins count.
+
+  /** Decides which ops of an admin count by one Add, and notes whether the Add has an end. */
+  private void judgeOpsBy(int add) {
+    Address admin = graph.op(add).target();
+    List<Integer> own = after(add, byAuthor.get(admin));
+    if (own.isEmpty()) {
+      return;
+    }
+    List<Integer> ends = findEnds(add, admin, lastThatMatters(own, byTarget.get(admin)));
+    own.removeIf(op -> (known[op] & (AFTER_ADD | AFTER_STEPPING_DOWN)) != AFTER_ADD);
+    for (List<Integer> some : Chunks.of(ends, Pasts.AT_ONCE)) {
+      if (own.isEmpty()) {
+        break;
+      }
+      pasts.mark(some, add);
+      own.removeIf(op -> !pasts.isBeforeAll(op));
+    }
+    if (!ends.isEmpty()) {
+      ended.set(add);
+    }
+    for (int op : own) {
+      power[op] = counts(op) ? power[op] : add;
+    }
+  }
+
+  private static List<Integer> after(int add, List<Integer> ops) {
+    List<Integer> after = new ArrayList<>();
+    for (int i = ops == null ? -1 : ops.size() - 1; i >= 0 && ops.get(i) > add; i--) {
+      after.add(ops.get(i));
+    }
+    return after;
+  }
+
+  /**
+   * The last op to check for an end. After the last op by or about an admin, there can be an end
+   * only if the admin stepped down.
+   */
+  private int lastThatMatters(List<Integer> own, List<Integer> about) {
+    for (int op : own) {
+      if (graph.op(op).isSteppingDown()) {
+        return size - 1;
+      }
+    }
+    return about == null ? own.get(0) : Math.max(own.get(0), about.get(about.size() - 1));
+  }
+
+  /**
+   * The ends of an Add that have no other end as an ancestor. Fills {@link #known} up to {@code
+   * last}.
+   */
+  private List<Integer> findEnds(int add, Address admin, int last) {
+    List<Integer> ends = new ArrayList<>();
+    Arrays.fill(known, add, last + 1, (byte) 0);
+    known[add] = AFTER_ADD;
+    for (int op = Math.max(first, add + 1); op <= last; op++) {
+      int past = add == CREATE ? AFTER_ADD : 0;
+      for (int prev : graph.prev(op)) {
+        past |= prev >= add ? known[prev] : 0;
+      }
+      if (past == 0) {
+        continue;
+      }
+      if ((past & STEPPED_DOWN) != 0) {
+        past |= AFTER_STEPPING_DOWN;
+      }
+      GroupOp it = graph.op(op);
+      boolean about = it.target().equals(admin);
+      if (about && it.isSteppingDown()) {
+        past |= STEPPED_DOWN;
+      }
+      // At this point, only ops that count by an older Add are marked as counting.
+      boolean isEnd = counts(op) && ((past & STEPPED_DOWN) != 0 || about && it.isRevoking());
+      if (isEnd && (past & AFTER_END) == 0) {
+        ends.add(op);
+        past |= AFTER_END;
+      }
+      known[op] = (byte) past;
+    }
+    return ends;
+  }
+
+  // Which Adds are revoked.
+
+  private Map<Integer, Revoker> revoke(
+      BitSet byAdmins, BitSet counting, LimitedResolver limited, Bans bans) {
+    Map<Integer, LimitedAdd> limitedAdds = limited.adds();
+    Revocations revocations = new Revocations(graph, graph.withAncestors(counting), byAdmins);
+    limited.firstEnds().forEach(revocations::revoke);
+    bans.revokersOf(limited.counting()).forEach(revocations::revoke);
+    revocations.find(
+        select(op -> counting.get(op) && (graph.op(op).isAdd() || limitedAdds.containsKey(op))),
+        (revoker, add) ->
+            limitedAdds.containsKey(add)
+                ? limitedAdds.get(add).isRemovedBy(revoker.op())
+                : revokesRole(revoker, add));
+    return revocations.first();
+  }
+
+  /** Whether an op revokes an earlier Add as member or admin. Notes if it also ends the Add. */
+  private boolean revokesRole(Revoker revoker, int add) {
+    GroupOp op = revoker.op();
+    boolean ofAdmin = graph.op(add).makesAdmin();
+    if (!op.isRevoking() || op.type() == OpType.ADD && !ofAdmin) {
+      return false;
+    }
+    int index = revoker.index();
+    boolean overrules =
+        index != Revocations.OUTSIDE && counts(index) && (!ofAdmin || power[index] < add);
+    if (overrules) {
+      ended.set(add);
+    }
+    return overrules || op.isSteppingDown();
+  }
+
+  // The resulting state.
+
+  private BitSet select(IntPredicate wanted) {
+    BitSet ops = new BitSet(size);
+    IntStream.range(0, size).filter(wanted).forEach(ops::set);
+    return ops;
+  }
+
+  private Set<Hash> ids(BitSet ops) {
+    return ops.stream().mapToObj(op -> graph.op(op).id()).collect(Collectors.toSet());
+  }
+
+  private List<Hash> heads(BitSet byAdmins) {
+    BitSet heads = (BitSet) byAdmins.clone();
+    heads.set(CREATE, byAdmins.cardinality() == 1);
+    graph.withAncestors(byAdmins).stream()
+        .flatMap(op -> Arrays.stream(graph.prev(op)))
+        .forEach(heads::clear);
+    return ids(heads).stream().sorted().toList();
+  }
+
+  private int titled() {
+    for (int op = size - 1; op >= first; op--) {
+      if (counts(op) && graph.op(op).type() == OpType.SET_TITLE) {
+        return op;
+      }
+    }
+    return CREATE;
+  }
+
+  private Map<Address, Membership> users(BitSet counting, Map<Integer, Revoker> revoked) {
+    Map<Address, List<Grant>> grants = new HashMap<>();
+    for (int add : counting.stream().filter(op -> graph.op(op).isAdd()).toArray()) {
+      Grant grant = Grant.of(graph.place(add), graph.op(add), graph.time(add));
+      Revoker revoker = revoked.get(add);
+      if (revoker != null) {
+        grant = grant.revokedBy(revoker.op());
+      }
+      grants
+          .computeIfAbsent(graph.op(add).target(), user -> new ArrayList<>(1))
+          .add(ended.get(add) ? grant.withoutPower() : grant);
+    }
+    Map<Address, Membership> users = new HashMap<>();
+    grants.forEach((user, all) -> users.put(user, new Membership(all)));
+    return users;
+  }
+
+  private static Map<Hash, LimitedAdd> limitedAdds(
+      LimitedResolver limited, Map<Integer, Revoker> revoked) {
+    Map<Hash, LimitedAdd> adds = new LinkedHashMap<>();
+    limited
+        .adds()
+        .forEach(
+            (index, add) -> {
+              Revoker revoker = revoked.get(index);
+              adds.put(add.id(), revoker == null ? add : add.revokedAt(revoker.op().hlc(), false));
+            });
+    return adds;
+  }
+}

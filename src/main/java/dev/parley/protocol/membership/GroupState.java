@@ -1,0 +1,176 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Term;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The state of a group, computed from its ops. It is a pure function of the set of ops, so all
+ * nodes with the same ops have the same members, in whatever order the ops arrived.
+ *
+ * @param group null without a Create
+ * @param titled the place of the op that set the title
+ * @param heads the admins' ops that are not an ancestor of another one
+ * @param counting the ops that count: those of admins, and limited ops
+ * @param limitedOps the ops that count because an invitation or a node may sign them
+ * @param revokers for each revoked Add: the op that revokes it first
+ * @param leaves those of the revokers that do not count: their author left or stepped down
+ * @param bans the removals in force that also hold against unseen joins
+ * @param users everybody who was ever a member
+ * @param limited the Adds of invitations and nodes that count, by id, oldest first
+ */
+public record GroupState(
+    Group group,
+    Seniority titled,
+    List<Hash> heads,
+    Set<Hash> counting,
+    Set<Hash> limitedOps,
+    Map<Hash, Hash> revokers,
+    Set<Hash> leaves,
+    Set<Hash> bans,
+    Map<Address, Membership> users,
+    Map<Hash, LimitedAdd> limited) {
+
+  private static final GroupState NOTHING =
+      new GroupState(
+          null, null, List.of(), Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), Map.of(),
+          Map.of());
+
+  public static GroupState of(Collection<MemberOp> ops) {
+    return of(new GroupGraph(ops.stream().map(GroupOp::of).toList()));
+  }
+
+  public static GroupState of(GroupGraph graph) {
+    boolean exists = graph.size() > 0 && graph.op(0).isCreate();
+    return exists ? new GroupResolver(graph).resolve() : NOTHING;
+  }
+
+  /** The op that gives the title and the picture, among the ops of this state. */
+  public Optional<MemberOp> titleOp(Collection<MemberOp> ops) {
+    return ops.stream()
+        .filter(op -> titled != null && op.key().equals(titled.op()))
+        .findFirst()
+        .filter(maySet(ops))
+        .or(() -> youngest(ops, op -> Optional.of(op).filter(GroupState::hasTitle)));
+  }
+
+  private static boolean hasTitle(MemberOp op) {
+    return op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
+  }
+
+  /** The node of a listed group manages its members, but changes none of its settings. */
+  private Predicate<MemberOp> maySet(Collection<MemberOp> ops) {
+    Address node =
+        ops.stream()
+            .filter(
+                op -> op.type() == OpType.CREATE && counting.contains(op.key()) && group.isListed())
+            .map(MemberOp::author)
+            .findAny()
+            .orElse(null);
+    return op -> op.type() == OpType.CREATE || !op.author().equals(node);
+  }
+
+  /**
+   * The timer of the youngest create or set_title that counts and has one.
+   *
+   * @param ops those from which this state was computed
+   */
+  public Duration timer(Collection<MemberOp> ops) {
+    return Duration.ofSeconds(setting(Term.TIMER, ops));
+  }
+
+  /** Whether new members see earlier messages. It is resolved like the {@link #timer}. */
+  public boolean hasHistory(Collection<MemberOp> ops) {
+    return setting(Term.HISTORY, ops) == 1;
+  }
+
+  private long setting(Term term, Collection<MemberOp> ops) {
+    return youngest(
+            ops,
+            op ->
+                hasTitle(op) && op.terms().has(term)
+                    ? Optional.of(op.terms().number(term).orElseThrow())
+                    : Optional.<Long>empty())
+        .orElse(0L);
+  }
+
+  /**
+   * The value of the youngest op that counts and has one. Of a listed group's node, only the create
+   * is read.
+   */
+  public <T> Optional<T> youngest(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
+    Map<Hash, T> values = new HashMap<>();
+    Predicate<MemberOp> maySet = maySet(ops);
+    for (MemberOp op : ops) {
+      if (counting.contains(op.key()) && maySet.test(op)) {
+        read.apply(op).ifPresent(value -> values.put(op.key(), value));
+      }
+    }
+    if (values.size() <= 1) {
+      return values.values().stream().findAny();
+    }
+    GroupGraph graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
+    for (int i = graph.size() - 1; i >= 0; i--) {
+      T value = values.get(graph.op(i).id());
+      if (value != null) {
+        return Optional.of(value);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The group as people see it: the node that has created a listed group is no member of it. */
+  public GroupState withoutNode() {
+    if (group == null || !group.isListed()) {
+      return this;
+    }
+    Map<Address, Membership> people = new HashMap<>(users);
+    people
+        .values()
+        .removeIf(its -> its.grants().stream().anyMatch(add -> add.place().depth() == 0));
+    return new GroupState(
+        group, titled, heads, counting, limitedOps, revokers, leaves, bans, people, limited);
+  }
+
+  /** Like {@link #withoutNode}, and without a title that the node has set. */
+  public GroupState forClients(Collection<MemberOp> ops) {
+    if (group == null || !group.isListed()) {
+      return this;
+    }
+    Group shown = group.withTitle(titleOp(ops).orElseThrow().title());
+    return new GroupState(
+            shown, titled, heads, counting, limitedOps, revokers, leaves, bans, users, limited)
+        .withoutNode();
+  }
+
+  /**
+   * Whether a grant is a join that an admin had already banned. A leave does not make it one, since
+   * its author can backdate it.
+   */
+  public boolean isIneffectiveJoin(Grant grant) {
+    return limitedOps.contains(grant.place().op())
+        && grant.removed()
+        && grant.from() == grant.until();
+  }
+
+  /** Whether this is a channel in which all members may respond. */
+  public boolean takesResponses() {
+    return group != null && group.takesResponses();
+  }
+
+  /** A user's current and past roles in the group. */
+  public Membership membership(Address user) {
+    return users.getOrDefault(user, Membership.NONE);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An Add that made a key an invitation or a node, and what has become of it.
+ *
+ * @param key the op's target
+ * @param inviter the member for whom a node signed this invitation; may be null
+ * @param expires in Unix milliseconds, or {@link #NO_LIMIT}
+ * @param uses how many may join by it, or {@link #NO_LIMIT}
+ * @param group for an invitation in a roster, the group that the link leads to; may be null
+ * @param from the time at which it took effect
+ * @param until the time at which another op revoked it, {@link Grant#OPEN} if none did
+ * @param ended whether an admin has ended it. If the key only removed itself, its ops still count
+ * @param used how many limited ops count by it
+ * @param lastUsed the time of the latest of them, 0 if there is none
+ */
+public record LimitedAdd(
+    Seniority place,
+    Address key,
+    Role role,
+    Address author,
+    Address inviter,
+    long expires,
+    long uses,
+    boolean forNodes,
+    Hash group,
+    long from,
+    long until,
+    boolean ended,
+    int used,
+    long lastUsed) {
+
+  public static final long NO_LIMIT = Long.MAX_VALUE;
+
+  /** What a new op gives; null if it is not an Add in a role that this kind of chat has. */
+  public static LimitedAdd of(GroupOp op, ChatKind chat, Seniority place, long from) {
+    boolean isRoster = chat == ChatKind.NETWORK;
+    boolean isLimited = op.role() == Role.INVITATION || isRoster && op.role() == Role.NODE;
+    if (op.type() != OpType.ADD || !isLimited) {
+      return null;
+    }
+    Terms terms = op.role() == Role.INVITATION ? op.terms() : Terms.NONE;
+    Terms ofRoster = isRoster ? terms : Terms.NONE;
+    return new LimitedAdd(
+        place,
+        op.target(),
+        op.role(),
+        op.author(),
+        ofRoster.address(Term.INVITER),
+        terms.number(Term.EXPIRES).orElse(NO_LIMIT),
+        terms.number(Term.USES).orElse(NO_LIMIT),
+        ofRoster.has(Term.FOR_NODES),
+        ofRoster.id(Term.GROUP),
+        from,
+        Grant.OPEN,
+        false,
+        0,
+        0);
+  }
+
+  public Hash id() {
+    return place.op();
+  }
+
+  public boolean isOpen() {
+    return until == Grant.OPEN;
+  }
+
+  /** The person who wanted it: its inviter, or else its author. */
+  public Address maker() {
+    return inviter == null ? author : inviter;
+  }
+
+  /** Those whose removal ends it, apart from its own key. */
+  public Set<Address> makers() {
+    return role == Role.INVITATION ? Set.copyOf(List.of(author, maker())) : Set.of();
+  }
+
+  /** Whether an op is signed by its key, names only this Add, and does what the role allows. */
+  public boolean permits(GroupOp op) {
+    if (op.type() != OpType.ADD
+        || !op.author().equals(key)
+        || op.target().equals(key)
+        || !op.prev().equals(List.of(id()))) {
+      return false;
+    }
+    return role == Role.NODE
+        ? op.role() == Role.INVITATION && !op.terms().has(Term.FOR_NODES)
+        : op.role() == (forNodes ? Role.NODE : Role.MEMBER);
+  }
+
+  /** Whether an op removes its key in its role. */
+  public boolean isRemovedBy(GroupOp op) {
+    return op.type() == OpType.REMOVE && op.role() == role && op.target().equals(key);
+  }
+
+  /** Whether an op ends it, given that the op is an admin's and is after it. */
+  public boolean isEndedBy(GroupOp op) {
+    boolean removesMaker =
+        op.type() == OpType.REMOVE
+            && op.role() != Role.INVITATION
+            && makers().contains(op.target());
+    boolean demotesAuthor =
+        role == Role.INVITATION
+            && op.isAdd()
+            && op.role() == Role.MEMBER
+            && op.target().equals(author);
+    return isRemovedBy(op) || removesMaker || demotesAuthor;
+  }
+
+  /** This Add, revoked at {@code time} unless it was revoked earlier. */
+  public LimitedAdd revokedAt(long time, boolean byAnEnd) {
+    return with(Math.min(until, Math.max(from, time)), ended || byAnEnd, used, lastUsed);
+  }
+
+  /** This Add, with one more op that counts by it. */
+  public LimitedAdd usedAt(long time) {
+    return with(until, ended, used + 1, Math.max(lastUsed, time));
+  }
+
+  private LimitedAdd with(long until, boolean ended, int used, long lastUsed) {
+    return new LimitedAdd(
+        place, key, role, author, inviter, expires, uses, forNodes, group, from, until, ended, used,
+        lastUsed);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.parley.protocol.membership;
+
+import dev.parley.base.Chunks;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.records.OpType;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Decides which ops of invitations and nodes count, once the admins' ops are known. Ops are
+ * identified by their index in the graph.
+ */
+final class LimitedResolver {
+
+  private final GroupGraph graph;
+  private final BitSet byAdmins;
+  private final Pasts pasts;
+
+  /** All Adds in a limited role; in the end only those that count. */
+  private final SortedMap<Integer, LimitedAdd> adds = new TreeMap<>();
+
+  /** For each key: the Adds that an op about it may end. */
+  private final Map<Address, List<Integer>> concerning = new HashMap<>();
+
+  /** For each Add: the ops that it permits. */
+  private final Map<Integer, List<Integer>> permitted = new HashMap<>();
+
+  /** For each Add that has an end: the earliest one. */
+  private final Map<Integer, Integer> firstEnds = new HashMap<>();
+
+  /** Permitted ops that some end is not after. */
+  private final BitSet voided = new BitSet();
+
+  private final BitSet counting = new BitSet();
+
+  LimitedResolver(GroupGraph graph, BitSet byAdmins) {
+    this.graph = graph;
+    this.byAdmins = byAdmins;
+    this.pasts = new Pasts(graph);
+    for (int op = 0; op < graph.size(); op++) {
+      index(op);
+    }
+    List<Integer> ends = byAdmins.stream().filter(op -> !endedBy(op).isEmpty()).boxed().toList();
+    Chunks.of(ends, Pasts.AT_ONCE).forEach(this::end);
+    count();
+  }
+
+  /** The limited ops that count. */
+  BitSet counting() {
+    return counting;
+  }
+
+  /** The Adds in a limited role that count, oldest first. Only ends have revoked them so far. */
+  SortedMap<Integer, LimitedAdd> adds() {
+    return adds;
+  }
+
+  /** For each Add that has an end: the earliest one. */
+  Map<Integer, Integer> firstEnds() {
+    return firstEnds;
+  }
+
+  private void index(int op) {
+    GroupOp it = graph.op(op);
+    int[] named = graph.prev(op);
+    LimitedAdd by = named.length == 1 && !byAdmins.get(op) ? adds.get(named[0]) : null;
+    boolean isPermitted = by != null && by.permits(it);
+    if (isPermitted) {
+      permitted.computeIfAbsent(named[0], add -> new ArrayList<>(1)).add(op);
+    }
+    LimitedAdd add = LimitedAdd.of(it, graph.op(0).kind(), graph.place(op), graph.time(op));
+    if (add != null && (isPermitted || byAdmins.get(op))) {
+      adds.put(op, add);
+      Stream.concat(Stream.of(add.key()), add.makers().stream())
+          .distinct()
+          .forEach(key -> concerning.computeIfAbsent(key, any -> new ArrayList<>(1)).add(op));
+    }
+  }
+
+  /** The Adds that an admin's op ends if it is after them. */
+  private List<Integer> endedBy(int op) {
+    GroupOp it = graph.op(op);
+    boolean mayEnd = it.type() == OpType.REMOVE || it.isRevoking();
+    List<Integer> about = mayEnd ? concerning.getOrDefault(it.target(), List.of()) : List.of();
+    return about.stream().filter(add -> add < op && adds.get(add).isEndedBy(it)).toList();
+  }
+
+  private void end(List<Integer> ends) {
+    List<List<Integer>> ended = ends.stream().map(this::endedBy).toList();
+    pasts.mark(ends, ended.stream().mapToInt(some -> some.get(0)).min().orElseThrow());
+    for (int i = 0; i < ends.size(); i++) {
+      for (int add : ended.get(i)) {
+        if (pasts.isBefore(add, i)) {
+          firstEnds.merge(add, ends.get(i), this::earlier);
+          for (int op : permitted.getOrDefault(add, List.of())) {
+            voided.set(op, voided.get(op) || !pasts.isBefore(op, i));
+          }
+        }
+      }
+    }
+  }
+
+  private int earlier(int one, int other) {
+    return GroupOp.EARLIEST_FIRST.compare(graph.op(one), graph.op(other)) < 0 ? one : other;
+  }
+
+  private void count() {
+    for (Iterator<Map.Entry<Integer, LimitedAdd>> all = adds.entrySet().iterator();
+        all.hasNext(); ) {
+      Map.Entry<Integer, LimitedAdd> entry = all.next();
+      int index = entry.getKey();
+      // An op is younger than the Add that permits it, so this one is already decided.
+      if (!byAdmins.get(index) && !counting.get(index)) {
+        all.remove();
+        firstEnds.remove(index);
+        continue;
+      }
+      LimitedAdd add = entry.getValue();
+      for (int op : permitted.getOrDefault(index, List.of())) {
+        if (!voided.get(op)) {
+          counting.set(op);
+          add = add.usedAt(graph.time(op));
+        }
+      }
+      Integer end = firstEnds.get(index);
+      entry.setValue(end == null ? add : add.revokedAt(graph.time(end), true));
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package dev.parley.protocol.records;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.codec.JsonWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * A signed field that tells nodes how to treat a message. A message has at most one of the three.
+ *
+ * @param to the only users who are told of the message; empty for all in its chat
+ * @param erases the ids of the author's messages that every node deletes
+ * @param until the Unix milliseconds after which every node deletes the message; 0 for no such time
+ */
+public record Directive(List<Address> to, List<Hash> erases, long until) {
+
+  public static final Directive NONE = new Directive(List.of(), List.of(), 0);
+
+  /** The latest time that {@link #until} may have. */
+  public static final long MAX_UNTIL = (1L << 47) - 1;
+
+  private static final byte TO = 1;
+  private static final byte ERASES = 2;
+  private static final byte UNTIL = 3;
+
+  /** Throws if there are several fields, or if a list is too long or not ascending. */
+  public Directive {
+    to = checked(to, "to");
+    erases = checked(erases, "erases");
+    if (until < 0 || until > MAX_UNTIL) {
+      throw new Malformed("until", "must be 1 to " + MAX_UNTIL);
+    }
+    if (!to.isEmpty() && !erases.isEmpty()) {
+      throw new Malformed("erases", "must not be combined with to");
+    }
+    if (until != 0 && !(to.isEmpty() && erases.isEmpty())) {
+      throw new Malformed("until", "must not be combined with to or erases");
+    }
+  }
+
+  /** Addresses a message to up to 16 users of its chat. */
+  public static Directive to(Collection<Address> users) {
+    return new Directive(List.copyOf(new TreeSet<>(users)), List.of(), 0);
+  }
+
+  /** Deletes up to 16 of the author's messages in the same chat. */
+  public static Directive erases(Collection<Hash> ids) {
+    return new Directive(List.of(), List.copyOf(new TreeSet<>(ids)), 0);
+  }
+
+  /** Lets a message disappear. Nodes delete it at the next whole hour. */
+  public static Directive until(long unixMs) {
+    return new Directive(List.of(), List.of(), unixMs);
+  }
+
+  private static <T extends Bytes> List<T> checked(List<T> list, String field) {
+    if (list.size() > Limits.DIRECTIVE_ENTRIES) {
+      throw new Malformed(field, "must have at most " + Limits.DIRECTIVE_ENTRIES + " entries");
+    }
+    for (int i = 1; i < list.size(); i++) {
+      if (list.get(i - 1).compareTo(list.get(i)) >= 0) {
+        throw new Malformed(field, "must be ascending, without duplicates");
+      }
+    }
+    return List.copyOf(list);
+  }
+
+  public boolean isNone() {
+    return until == 0 && isErasable();
+  }
+
+  /** Whether the message has {@link #to}. */
+  public boolean isAddressed() {
+    return !to.isEmpty();
+  }
+
+  /** Whether the {@link #erases} of another message can delete this one. */
+  public boolean isErasable() {
+    return to.isEmpty() && erases.isEmpty();
+  }
+
+  /** Whether nodes delete and refuse the message at this time, because of {@link #until}. */
+  public boolean hasPassed(long nowMs) {
+    return until != 0 && until <= lastPassed(nowMs);
+  }
+
+  /** The latest {@link #until} that has passed: a whole hour, so that all nodes agree. */
+  public static long lastPassed(long nowMs) {
+    return nowMs - Math.floorMod(nowMs, Hlc.HOUR_MS);
+  }
+
+  /** The end of the message's signed content; empty for {@link #NONE}. */
+  public byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(encodedLength());
+    if (until != 0) {
+      out.put(UNTIL).putLong(until);
+    } else if (!isNone()) {
+      List<? extends Bytes> entries = isAddressed() ? to : erases;
+      out.put(isAddressed() ? TO : ERASES).put((byte) entries.size());
+      entries.forEach(entry -> out.put(entry.view()));
+    }
+    return out.array();
+  }
+
+  int encodedLength() {
+    if (until != 0) {
+      return 1 + Long.BYTES;
+    }
+    return isNone() ? 0 : 2 + to.size() * Address.LENGTH + erases.size() * Hash.LENGTH;
+  }
+
+  /** Reads what {@link #encode} has written. */
+  public static Directive decode(byte[] encoded) {
+    if (encoded.length == 0) {
+      return NONE;
+    }
+    ByteBuffer in = ByteBuffer.wrap(encoded);
+    return switch (in.get()) {
+      case TO -> new Directive(entries(in, Address.LENGTH, Address::of), List.of(), 0);
+      case ERASES -> new Directive(List.of(), entries(in, Hash.LENGTH, Hash::of), 0);
+      case UNTIL -> until(expect(in, Long.BYTES).getLong());
+      default -> throw new Malformed("directive", "is unknown");
+    };
+  }
+
+  private static <T> List<T> entries(ByteBuffer in, int length, Function<byte[], T> read) {
+    expect(in, length * (in.hasRemaining() ? in.get() : 1));
+    List<T> entries = new ArrayList<>();
+    while (in.hasRemaining()) {
+      byte[] entry = new byte[length];
+      in.get(entry);
+      entries.add(read.apply(entry));
+    }
+    return entries;
+  }
+
+  private static ByteBuffer expect(ByteBuffer in, int bytes) {
+    if (in.remaining() != bytes) {
+      throw new Malformed("directive", "has a wrong length");
+    }
+    return in;
+  }
+
+  /** Adds the field to a JSON object. */
+  public JsonWriter writeTo(JsonWriter json) {
+    if (isAddressed()) {
+      json.name("to").array();
+      to.forEach(user -> json.string(user.toString()));
+      json.endArray();
+    } else if (!erases.isEmpty()) {
+      json.name("erases").array();
+      erases.forEach(json::hex);
+      json.endArray();
+    } else if (until != 0) {
+      json.field("until", until);
+    }
+    return json;
+  }
+}

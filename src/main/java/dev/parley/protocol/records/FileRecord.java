@@ -1,0 +1,82 @@
+package dev.parley.protocol.records;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import java.nio.ByteBuffer;
+
+/**
+ * Announces a file in a chat, or withdraws it. The file's bytes are not part of the record.
+ *
+ * @param peer the other user of a dialog; null for groups and channels
+ * @param fileId the hash of the file's list of pieces
+ * @param size the sum of the lengths of all pieces; 0 withdraws the file
+ */
+public record FileRecord(
+    Hash chat,
+    ChatKind kind,
+    Address peer,
+    Hash fileId,
+    long size,
+    Signed signed,
+    Hash digest,
+    Hash key)
+    implements SignedRecord {
+  private static final byte[] NO_PEER = new byte[Address.LENGTH];
+
+  /** A file for one user. */
+  public static FileRecord dialog(Address peer, Hash fileId, long size, Signed signed) {
+    return of(Ids.dmChat(signed.author(), peer), ChatKind.DM, peer, fileId, size, signed);
+  }
+
+  /** A file for a group or channel. */
+  public static FileRecord group(Hash chat, ChatKind kind, Hash fileId, long size, Signed signed) {
+    return of(chat, kind, null, fileId, size, signed);
+  }
+
+  /** Checks the fields, and derives digest and key. */
+  public static FileRecord of(
+      Hash chat, ChatKind kind, Address peer, Hash fileId, long size, Signed signed) {
+    if (size < 0 || size > Pieces.MAX_SIZE) {
+      throw new Malformed("size", "must be 0 to " + Pieces.MAX_SIZE);
+    }
+    Message.checkChat(chat, kind, peer, signed.author());
+    ByteBuffer content = ByteBuffer.allocate(2 * Hash.LENGTH + 1 + Address.LENGTH + Long.BYTES);
+    content.put(chat.view()).put((byte) kind.ordinal()).put(peer == null ? NO_PEER : peer.view());
+    content.put(fileId.view()).putLong(size);
+    Hash digest = Hash.of(Blake3.hash(content.array()));
+    Hash key = Ids.file(signed.author(), signed.originTs(), digest);
+    return new FileRecord(chat, kind, peer, fileId, size, signed, digest, key);
+  }
+
+  public FileRef ref() {
+    return new FileRef(author(), fileId);
+  }
+
+  public boolean isWithdrawal() {
+    return size == 0;
+  }
+
+  @Override
+  public boolean isAtLeastAsNewAs(SignedRecord other) {
+    return true; // The key is a hash of the content.
+  }
+
+  @Override
+  public int contentBytes() {
+    return 0;
+  }
+
+  @Override
+  public Domain domain() {
+    return Domain.FILES;
+  }
+
+  @Override
+  public FileRecord stamped(long hlc) {
+    return new FileRecord(chat, kind, peer, fileId, size, signed.withHlc(hlc), digest, key);
+  }
+}

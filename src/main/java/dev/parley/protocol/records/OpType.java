@@ -1,0 +1,33 @@
+package dev.parley.protocol.records;
+
+import dev.parley.base.Malformed;
+import java.util.Locale;
+
+/** What a membership op does; the ordinal is its number on the wire. */
+public enum OpType {
+  CREATE,
+  ADD,
+  REMOVE,
+  SET_TITLE,
+  /** Changes settings of a network. Without terms it only names other ops. */
+  CONFIGURE,
+  /** Makes all nodes of a network delete what its terms name. */
+  PURGE;
+
+  private static final OpType[] ALL = values();
+
+  private final String text = name().toLowerCase(Locale.ROOT);
+
+  public static OpType of(int number) {
+    if (number < 0 || number >= ALL.length) {
+      throw new Malformed("op_type", "must be 0 to 5");
+    }
+    return ALL[number];
+  }
+
+  /** The name in JSON. */
+  @Override
+  public String toString() {
+    return text;
+  }
+}

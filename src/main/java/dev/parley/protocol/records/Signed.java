@@ -1,0 +1,33 @@
+package dev.parley.protocol.records;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Signature;
+
+/**
+ * The fields that all records have in common.
+ *
+ * @param author the user who signed
+ * @param originTs the signed time, in milliseconds since 1970
+ * @param origin the node to which the author sent it; signed, too
+ * @param version the signature scheme: see {@link SigningString}
+ * @param signature of the record's signing string
+ * @param hlc the HLC timestamp that the origin assigned, 0 before that
+ */
+public record Signed(
+    Address author, long originTs, NodeId origin, int version, Signature signature, long hlc) {
+
+  public Signed {
+    if (originTs < 0) {
+      throw new Malformed("ts", "must not be negative");
+    }
+    if (version != SigningString.PLAIN && version != SigningString.PERSONAL_SIGN) {
+      throw new Malformed("sv", "must be 1 or 2");
+    }
+  }
+
+  public Signed withHlc(long stamp) {
+    return new Signed(author, originTs, origin, version, signature, stamp);
+  }
+}

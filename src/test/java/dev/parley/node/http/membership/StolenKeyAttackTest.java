@@ -1,0 +1,340 @@
+package dev.parley.node.http.membership;
+
+import static dev.parley.Wait.await;
+import static dev.parley.node.http.membership.PrivateNode.awaitRefusal;
+import static dev.parley.node.http.membership.PrivateNode.join;
+import static dev.parley.node.http.membership.PrivateNode.signed;
+import static dev.parley.node.http.membership.PrivateNode.succeed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.Copy;
+import dev.parley.crypto.Consent;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.TestNode;
+import dev.parley.node.http.TestUser;
+import dev.parley.node.http.TestUser.Reply;
+import dev.parley.node.http.membership.PrivateNode.Link;
+import dev.parley.node.http.server.RateLimit;
+import dev.parley.node.push.PushOptions;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A thief, or a member, tries to get around a lock-out or to misuse one. */
+@Tag("slow")
+class StolenKeyAttackTest {
+
+  @TempDir private Path directory;
+  private PrivateNode network;
+  private TestUser dora;
+
+  @BeforeEach
+  void start() {
+    PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
+    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
+    dora = network.member();
+  }
+
+  @AfterEach
+  void stop() {
+    network.close();
+  }
+
+  private Hash change(OpType type, TestUser target, Role role, Terms terms) {
+    return PrivateNode.change(network.admin, network.roster, type, target.address(), role, terms);
+  }
+
+  private static int status(TestUser user) {
+    return user.now().get("/conversations").status();
+  }
+
+  @Test
+  void the_old_key_joins_by_no_link_and_no_admin_adds_it_by_mistake() {
+    Link known = network.link(Terms.NONE);
+    network.changeKey(dora);
+
+    assertThat(join(dora, known).json().getString("reason")).isEqualTo("removed");
+    assertThat(join(dora, network.link(Terms.NONE)).json().getString("reason"))
+        .isEqualTo("removed");
+    MemberOp add =
+        PrivateNode.op(
+            network.admin,
+            network.roster,
+            OpType.ADD,
+            dora.address(),
+            Role.MEMBER,
+            Terms.NONE,
+            PrivateNode.heads(network.admin, network.roster));
+    assertThat(network.send(network.admin, add).code()).isEqualTo("validation");
+  }
+
+  /** The join that another node has taken before it heard of the lock-out. */
+  private void joinElsewhere(TestUser user, Link link) {
+    MemberOp add =
+        PrivateNode.op(
+            link.key(),
+            network.roster,
+            OpType.ADD,
+            user.address(),
+            Role.MEMBER,
+            Terms.NONE,
+            List.of(link.add()));
+    network.receive(List.of(signed(link.key(), add)));
+  }
+
+  @Test
+  void a_join_that_another_node_has_taken_does_not_bring_the_old_key_back() {
+    Link known = network.link(Terms.NONE);
+    network.changeKey(dora);
+
+    joinElsewhere(dora, known);
+
+    assertThat(status(dora)).isEqualTo(403);
+    assertThat(PrivateNode.members(network.admin, network.roster))
+        .doesNotContain(dora.address().toString());
+  }
+
+  @Test
+  void a_removed_key_stays_out_though_another_node_takes_its_join() {
+    Link known = network.link(Terms.NONE);
+    network.remove(dora);
+
+    joinElsewhere(dora, known);
+
+    assertThat(status(dora)).isEqualTo(403);
+  }
+
+  @Test
+  void a_key_that_has_left_stays_out_though_another_node_takes_its_join() {
+    Link known = network.link(Terms.NONE);
+    network.send(dora, network.leave(dora, Terms.NONE));
+    awaitRefusal(dora);
+
+    joinElsewhere(dora, known);
+
+    assertThat(status(dora)).isEqualTo(403);
+  }
+
+  @Test
+  void a_junior_admin_retires_no_senior_one_and_an_undo_ends_what_he_retired() {
+    TestUser junior = network.stranger();
+    Hash promotion = change(OpType.ADD, junior, Role.ADMIN, Terms.NONE);
+    TestUser ben = network.stranger();
+    join(ben, network.link(Terms.NONE));
+    for (TestUser victim : List.of(network.admin, ben)) {
+      MemberOp replacing =
+          PrivateNode.op(
+              junior,
+              network.roster,
+              OpType.ADD,
+              network.stranger().address(),
+              Role.INVITATION,
+              Terms.NONE.with(Term.REPLACES, victim.address()),
+              List.of(promotion));
+      network.receive(List.of(signed(junior, replacing)));
+    }
+    awaitRefusal(ben);
+    assertThat(status(network.admin)).isEqualTo(200);
+
+    MemberOp undo =
+        PrivateNode.op(
+            network.admin,
+            network.roster,
+            OpType.REMOVE,
+            junior.address(),
+            Role.MEMBER,
+            Terms.NONE,
+            List.of(promotion));
+    network.receive(List.of(signed(network.admin, undo)));
+
+    await().until(() -> status(ben) == 200);
+  }
+
+  @Test
+  void the_links_of_the_old_key_end_also_in_its_groups() {
+    TestUser helper = network.member();
+    Link intoGroup =
+        PrivateNode.link(dora, PrivateNode.group(dora), network.stranger(), Terms.NONE);
+
+    network.changeKey(dora);
+
+    assertThat(join(helper, intoGroup).json().getString("reason")).isEqualTo("inviter_left");
+  }
+
+  @Test
+  void nobody_names_a_key_without_its_consent_and_no_member_becomes_a_successor() {
+    TestUser future = network.stranger();
+    TestUser mallory = network.member();
+    Terms forDora = Consent.terms(network.roster.id(), dora.address(), future.key);
+    Terms bare = Terms.NONE.with(Term.SUCCESSOR, future.address());
+
+    assertThat(network.send(mallory, network.leave(mallory, bare)).code()).isEqualTo("validation");
+    assertThat(network.send(mallory, network.leave(mallory, forDora)).code())
+        .isEqualTo("validation");
+    assertThat(network.send(mallory, network.leave(mallory, network.member())).code())
+        .isEqualTo("exists");
+    assertThat(status(mallory)).isEqualTo(200);
+  }
+
+  @Test
+  void nobody_burns_the_future_key_of_somebody_else() {
+    TestUser future = network.stranger();
+    TestUser mallory = network.member();
+    Terms bare = Terms.NONE.with(Term.SUCCESSOR, future.address());
+    network.receive(List.of(signed(mallory, network.leave(mallory, bare))));
+    assertThat(succeed(future, mallory).code()).isEqualTo("not_invited");
+
+    assertThat(network.send(dora, network.leave(dora, future)).status()).isEqualTo(202);
+
+    assertThat(status(future)).isEqualTo(200);
+  }
+
+  @Test
+  void a_leave_after_a_removal_lets_nobody_in() {
+    TestUser next = network.stranger();
+    Terms terms = Consent.terms(network.roster.id(), dora.address(), next.key);
+    List<Hash> heads = PrivateNode.heads(dora, network.roster);
+    network.remove(dora);
+    MemberOp leave =
+        PrivateNode.op(
+            dora, network.roster, OpType.REMOVE, dora.address(), Role.MEMBER, terms, heads);
+    network.receive(List.of(signed(dora, leave)));
+
+    assertThat(succeed(next, dora).code()).isEqualTo("not_invited");
+  }
+
+  @Test
+  void a_removed_successor_does_not_come_in_again() {
+    TestUser next = network.changeKey(dora);
+
+    network.remove(next);
+
+    assertThat(succeed(next, dora).code()).isEqualTo("not_invited");
+  }
+
+  @Test
+  void of_two_successors_neither_comes_in() {
+    TestUser one = network.stranger();
+    TestUser other = network.stranger();
+    network.receive(
+        List.of(signed(dora, network.leave(dora, one)), signed(dora, network.leave(dora, other))));
+
+    assertThat(succeed(one, dora).code()).isEqualTo("not_invited");
+    assertThat(succeed(other, dora).code()).isEqualTo("not_invited");
+  }
+
+  @Test
+  void a_retired_key_is_no_operator_and_its_successor_is_none_either() {
+    TestUser operator = network.namedOperator;
+    assertThat(operator.now().get("/network/storage").status()).isEqualTo(200);
+    change(OpType.ADD, operator, Role.MEMBER, Terms.NONE);
+
+    TestUser next = network.changeKey(operator);
+
+    for (String path : List.of("/operator", "/network/storage", "/node")) {
+      assertThat(operator.now().get(path).code()).isEqualTo("not_invited");
+    }
+    assertThat(next.now().get("/operator").code()).isEqualTo("not_operator");
+  }
+
+  @Test
+  void a_new_key_brings_no_new_quota() {
+    change(OpType.CONFIGURE, network.admin, Role.MEMBER, Terms.NONE.with(Term.QUOTA, 50_000));
+    assertThat(sendLarge(dora).status()).isEqualTo(202);
+
+    TestUser next = network.changeKey(dora);
+
+    assertThat(sendLarge(next).code()).isEqualTo("quota_exceeded");
+    assertThat(network.storedBy(next)).isGreaterThan(30_000);
+  }
+
+  private Reply sendLarge(TestUser user) {
+    return user.now().control(network.admin.address(), 9, new byte[30_000]);
+  }
+
+  @Test
+  void a_thief_elsewhere_does_not_use_up_the_rate_limit_of_the_owner() {
+    HttpOptions options =
+        Copy.with(
+            TestNode.options().withRates(new RateLimit(1, 20), RateLimit.OFF),
+            "trustForwardedFor",
+            true);
+    try (PrivateNode limited = new PrivateNode(directory.resolve("limited"), options)) {
+      TestUser owner = limited.member();
+      Map<String, String> thief =
+          owner.requestHeaders("GET", "/network", "", System.currentTimeMillis());
+      thief.put("X-Forwarded-For", "203.0.113.7");
+      await()
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> owner.call("GET", "/network", null, thief).status() == 429);
+
+      assertThat(status(owner)).isEqualTo(200);
+      assertThat(status(limited.changeKey(owner))).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void an_admin_who_is_added_again_by_a_helper_is_still_undone() {
+    TestUser victim = network.member();
+    TestUser helper = network.stranger();
+    Hash promotion = change(OpType.ADD, dora, Role.ADMIN, Terms.NONE);
+    PrivateNode.change(
+        dora, network.roster, OpType.REMOVE, victim.address(), Role.MEMBER, Terms.NONE);
+    promote(dora, helper);
+    promote(helper, dora);
+
+    assertUndone(promotion, victim);
+  }
+
+  @Test
+  void an_admin_who_leaves_after_many_adds_is_still_undone() {
+    TestUser victim = network.member();
+    Hash promotion = change(OpType.ADD, dora, Role.ADMIN, Terms.NONE);
+    PrivateNode.change(
+        dora, network.roster, OpType.REMOVE, victim.address(), Role.MEMBER, Terms.NONE);
+    for (int i = 0; i < 70; i++) {
+      promote(dora, dora);
+    }
+    PrivateNode.change(
+        dora, network.roster, OpType.REMOVE, dora.address(), Role.MEMBER, Terms.NONE);
+
+    assertUndone(promotion, victim);
+  }
+
+  private void promote(TestUser admin, TestUser target) {
+    PrivateNode.change(admin, network.roster, OpType.ADD, target.address(), Role.ADMIN, Terms.NONE);
+  }
+
+  private void assertUndone(Hash promotion, TestUser victim) {
+    MemberOp undo =
+        PrivateNode.op(
+            network.admin,
+            network.roster,
+            OpType.REMOVE,
+            dora.address(),
+            Role.MEMBER,
+            Terms.NONE,
+            List.of(promotion));
+    JsonObject body =
+        new JsonObject().put("ops", List.of(network.admin.json(undo))).put("undo", true);
+    Reply reply = network.admin.now().ops(network.roster.id(), body.encode(), "");
+
+    assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+    assertThat(PrivateNode.members(network.admin, network.roster))
+        .contains(victim.address().toString())
+        .doesNotContain(dora.address().toString());
+  }
+}

@@ -1,0 +1,299 @@
+package dev.parley.node.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.node.bus.StoreCondition;
+import dev.parley.node.bus.StoreCondition.TableCheck;
+import dev.parley.node.bus.StoreStats;
+import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.files.FileStats;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.NetworkState.DomainState;
+import dev.parley.node.bus.network.NetworkState.Peer;
+import dev.parley.node.http.server.Incidents;
+import dev.parley.node.monitoring.Problem.Code;
+import dev.parley.protocol.records.Domain;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class HealthMonitorTest {
+
+  private static final long GB = 1_000_000_000L;
+  private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
+  private static final long HOUR = 60 * MINUTE;
+
+  private final HealthMonitor monitor = new HealthMonitor(SurvivalTest.NODE, () -> false);
+  private String address = "/ip4/192.0.2.1/tcp/4001/p2p/x";
+  private boolean openToStrangers;
+  private long now = 1_767_225_600_000L;
+  private String refusal = "";
+  private long free = 38 * GB;
+  private long messages;
+  private List<Warning> warnings = List.of();
+  private Incidents incidents = new Incidents(0, 0, 0, 0);
+  private boolean catchingUp;
+  private List<Peer> peers = List.of();
+  private long silentMs;
+
+  @Test
+  void a_node_without_problems_is_healthy() {
+    peers = List.of(peer("a", now), peer("b", now));
+    observe();
+    assertThat(monitor.state()).isEqualTo("well");
+    assertThat(monitor.summary())
+        .isEqualTo("This node is well. 2 other nodes hold the same. 38 GB free.");
+  }
+
+  @Test
+  void a_problem_has_a_start_time_and_disappears_when_solved() {
+    observe();
+    now += MINUTE;
+    long began = now;
+    warnings = List.of(new Warning(Warning.Code.NO_PEERS, "no peer answers"));
+    observe();
+    now += HOUR;
+    observe();
+    Problem problem = monitor.problems().get(0);
+    assertThat(problem.code()).isEqualTo(Code.NO_PEERS);
+    assertThat(problem.sinceMs()).isEqualTo(began);
+    assertThat(monitor.state()).isEqualTo("attention");
+    warnings = List.of();
+    observe();
+    assertThat(monitor.problems()).isEmpty();
+  }
+
+  @Test
+  void a_node_that_refuses_writes_is_failing_and_that_problem_is_listed_first() {
+    warnings = List.of(new Warning(Warning.Code.NO_PEERS, "no peer answers"));
+    refusal = "the disk is nearly full: 100 MiB free, 256 MiB needed";
+    observe();
+    assertThat(codes()).containsExactly(Code.NOT_WRITABLE, Code.NO_PEERS);
+    assertThat(monitor.state()).isEqualTo("failing");
+    assertThat(monitor.summary()).startsWith("This node takes no messages. ");
+  }
+
+  @Test
+  void a_store_that_does_not_answer_is_not_blamed_on_the_disk() {
+    monitor.observe(
+        new Observation(
+            now,
+            null,
+            FileStats.NONE,
+            StoreCondition.UNKNOWN,
+            null,
+            NetworkState.ALONE,
+            true,
+            incidents));
+    assertThat(codes()).containsExactly(Code.STORE_SILENT);
+    assertThat(monitor.state()).isEqualTo("failing");
+    assertThat(Code.STORE_SILENT.remedy()).contains("start the process").doesNotContain("disk");
+  }
+
+  @Test
+  void a_node_with_a_full_disk_does_not_blame_its_peers() {
+    refusal = "the disk is nearly full: 95 MiB free, 238 MiB needed";
+    free = GB / 10;
+    catchingUp = true;
+    peers = List.of(peer("a", 0, 0, 0, Peer.NOT_STORED + refusal));
+    observe();
+    assertThat(codes()).containsExactly(Code.NOT_WRITABLE);
+    assertThat(monitor.problems().get(0).reason()).contains("100 MB are free, and 250 MB must be");
+    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.AHEAD);
+    assertThat(monitor.diskFullInMs()).isZero();
+  }
+
+  @Test
+  void predicts_when_the_disk_will_be_full() {
+    for (int hour = 0; hour <= 24; hour++) {
+      observe();
+      now += HOUR;
+      free -= GB / 2;
+    }
+    // 25.5 GB above the limit at half a GB an hour.
+    observe();
+    assertThat(codes()).containsExactly(Code.DISK_FILLING);
+    assertThat(monitor.diskFullInMs() / HOUR).isBetween(50L, 51L);
+    assertThat(monitor.problems().get(0).reason())
+        .isEqualTo("26 GB are free, and used up in 2 days at the present rate.");
+  }
+
+  @Test
+  void a_short_observation_gives_no_disk_forecast() {
+    observe();
+    now += HOUR;
+    free -= 10 * GB;
+    observe();
+    assertThat(monitor.diskFullInMs()).isNull();
+  }
+
+  @Test
+  void little_free_space_is_a_problem_at_once() {
+    free = GB / 2;
+    observe();
+    assertThat(codes()).containsExactly(Code.DISK_LOW);
+  }
+
+  @Test
+  void every_warning_of_the_node_is_a_problem() {
+    warnings = Stream.of(Warning.Code.values()).map(code -> new Warning(code, "it is so")).toList();
+    observe();
+    assertThat(monitor.problems()).hasSameSizeAs(warnings);
+    assertThat(monitor.problems()).allMatch(problem -> problem.reason().equals("It is so."));
+  }
+
+  @Test
+  void incidents_count_for_ten_minutes() {
+    observe();
+    now += MINUTE;
+    incidents = new Incidents(3, 0, 1, 0);
+    observe();
+    assertThat(codes()).containsExactly(Code.OVERLOADED, Code.INTERNAL_ERRORS);
+    for (int minute = 0; minute < 11; minute++) {
+      now += MINUTE;
+      observe();
+    }
+    assertThat(codes()).isEmpty();
+  }
+
+  @Test
+  void counts_the_messages_of_the_last_minute() {
+    observe();
+    assertThat(monitor.messagesPerMinute()).isNull();
+    for (int i = 0; i < 30; i++) {
+      now += 10_000;
+      messages += 7;
+      observe();
+    }
+    assertThat(monitor.messagesPerMinute()).isEqualTo(42);
+  }
+
+  @Test
+  void a_node_that_catches_up_is_healthy() {
+    catchingUp = true;
+    peers = List.of(peer("a", 0));
+    observe();
+    assertThat(codes()).containsExactly(Code.CATCHING_UP);
+    assertThat(monitor.state()).isEqualTo("well");
+  }
+
+  @Test
+  void peers_that_fail_or_differ_for_long_are_a_problem() {
+    peers = List.of(peer("a", now, 0, 0, "failed: it did not answer"));
+    observe();
+    assertThat(codes()).containsExactly(Code.PEERS_SILENT);
+    peers = List.of(peer("a", now - HOUR, 120, 3, "differs"));
+    observe();
+    assertThat(codes()).containsExactly(Code.PEERS_DIFFER);
+    assertThat(monitor.problems().get(0).values()).containsEntry("records", 123L);
+  }
+
+  @Test
+  void each_peer_has_exactly_one_state() {
+    peers =
+        List.of(
+            peer("same", now),
+            peer("ahead", now, 5, 0, "differs"),
+            peer("behind", now, 0, 5, "differs"),
+            peer("silent", now, 0, 0, "failed: timeout"),
+            peer("new", 0));
+    observe();
+    assertThat(monitor.peers()).allMatch(view -> view.peer().id().equals(view.state().toString()));
+    assertThat(monitor.peers().get(0).peer().id()).isEqualTo("silent");
+  }
+
+  @Test
+  void a_peer_that_does_not_answer_in_gossip_is_silent() {
+    silentMs = MINUTE;
+    peers = List.of(peer("a", now));
+    observe();
+    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.SILENT);
+  }
+
+  @Test
+  void a_lost_peer_stays_in_the_list_for_hours() {
+    peers = List.of(peer("a", now));
+    observe();
+    now += HOUR;
+    peers = List.of();
+    observe();
+    assertThat(monitor.peers()).hasSize(1);
+    assertThat(monitor.peers().get(0).lostMs()).isEqualTo(now);
+    assertThat(monitor.peers().get(0).state()).isEqualTo(PeerView.State.SILENT);
+    now += 7 * HOUR;
+    observe();
+    assertThat(monitor.peers()).isEmpty();
+  }
+
+  @Test
+  void a_clock_that_is_set_back_breaks_nothing() {
+    observe();
+    now -= 100 * HOUR;
+    observe();
+    assertThat(monitor.problems()).isEmpty();
+    assertThat(monitor.messagesPerMinute()).isNull();
+  }
+
+  @Test
+  void a_port_that_is_open_to_every_peer_is_noted() {
+    openToStrangers = true;
+    observe();
+    assertThat(monitor.summary()).startsWith("This node is well. Any node may join.");
+  }
+
+  private List<Code> codes() {
+    return monitor.problems().stream().map(Problem::code).toList();
+  }
+
+  private void observe() {
+    monitor.observe(
+        new Observation(
+            now,
+            new StoreStats(List.of(1L, 0L, 0L, 0L, 0L), GB, 0, 0, 0, refusal.isEmpty(), warnings),
+            FileStats.NONE,
+            new StoreCondition(
+                refusal,
+                free,
+                2 * GB,
+                GB / 4,
+                StoreCondition.Limits.NONE,
+                messages,
+                0,
+                0,
+                TableCheck.NONE),
+            null,
+            new NetworkState(
+                List.of(address),
+                catchingUp,
+                peers,
+                List.of(),
+                NetworkState.Gossip.NONE,
+                NetworkState.Sync.NONE,
+                new NetworkState.Discovery(
+                    1, 1, "server", openToStrangers, List.of(), List.of(), List.of()),
+                NetworkState.Files.NONE,
+                NetworkState.Received.NONE),
+            true,
+            incidents));
+  }
+
+  private Peer peer(String id, long equalAt) {
+    return peer(id, equalAt, 0, 0, equalAt == 0 ? "" : "equal");
+  }
+
+  private Peer peer(String id, long equalAt, long here, long there, String session) {
+    List<DomainState> domains =
+        Stream.of(Domain.values())
+            .map(
+                domain ->
+                    new DomainState(
+                        domain.kind(),
+                        equalAt,
+                        domain == Domain.MESSAGES ? here : 0,
+                        domain == Domain.MESSAGES ? there : 0))
+            .toList();
+    return new Peer(
+        id, "", now - HOUR, true, "", 5, null, 0, List.of(), silentMs, domains, session);
+  }
+}

@@ -1,0 +1,223 @@
+package dev.parley.node.startup;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.Copy;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.Author;
+import dev.parley.node.CannotStart;
+import dev.parley.node.MissedMessagesException;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.CommittedMessages;
+import dev.parley.node.bus.Submission;
+import dev.parley.protocol.SignedMessage;
+import dev.parley.protocol.records.SignedRecord;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.streams.ReadStream;
+import io.vertx.junit5.VertxExtension;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a host application sees of its node: commits and metrics. */
+@ExtendWith(VertxExtension.class)
+class EmbeddedNodeTest {
+
+  @TempDir private Path directory;
+
+  private final MeterRegistry meters = new SimpleMeterRegistry();
+  private final List<String> texts = new CopyOnWriteArrayList<>();
+  private Vertx vertx;
+  private Parley node;
+
+  @BeforeEach
+  void start(Vertx vertx) {
+    this.vertx = vertx;
+    node = await(create("first", 0));
+  }
+
+  @AfterEach
+  void stop() {
+    await(node.close());
+  }
+
+  private Future<Parley> create(String name, int port) {
+    JsonObject settings =
+        JsonObject.of(
+            "data",
+            directory.resolve(name).toString(),
+            "roles",
+            JsonArray.of("store", "http"),
+            "http",
+            JsonObject.of("port", port));
+    return Parley.create(vertx, ParleyOptions.fromJson(settings).withMeterRegistry(meters));
+  }
+
+  private void write(List<String> all) {
+    Author alice = new Author(1, node.peerId());
+    List<SignedRecord> messages =
+        all.stream()
+            .<SignedRecord>map(
+                text -> alice.message(alice.address(), text, System.currentTimeMillis()))
+            .toList();
+    await(
+        vertx
+            .eventBus()
+            .request(
+                Addresses.of(node.peerId()).writer(),
+                new Submission(messages, Submission.Source.LOCAL, false)));
+  }
+
+  private ReadStream<SignedMessage> collect(ReadStream<SignedMessage> stream) {
+    return stream.handler(message -> texts.add(message.text()));
+  }
+
+  @Test
+  void a_paused_stream_delivers_what_is_requested_and_misses_nothing() {
+    write(List.of("before"));
+    ReadStream<SignedMessage> stream = collect(node.committed().pause());
+    AtomicInteger flowing = new AtomicInteger();
+    node.committed().handler(message -> flowing.incrementAndGet());
+    List<String> severalPages =
+        IntStream.range(0, 300).mapToObj(i -> i + "x".repeat(4_000)).toList();
+
+    stream.fetch(2);
+    write(severalPages);
+    await().until(() -> flowing.get() == 300 && texts.size() >= 2);
+    assertThat(texts).hasSize(2);
+
+    stream.resume();
+    await().until(() -> texts.equals(severalPages));
+  }
+
+  @Test
+  void a_stream_continues_after_its_handler_has_thrown() {
+    List<Throwable> reported = new CopyOnWriteArrayList<>();
+    vertx.exceptionHandler(reported::add);
+    node.committed().handler(message -> texts.add(message.text().substring(2)));
+
+    write(List.of("x", "..two"));
+
+    await().untilAsserted(() -> assertThat(texts).containsExactly("two"));
+    assertThat(reported).hasSize(1);
+  }
+
+  @Test
+  void a_closing_node_lets_its_stream_deliver_the_rest() {
+    ReadStream<SignedMessage> stream = collect(node.committed().pause());
+    write(List.of("last"));
+
+    Future<Void> closed = node.close();
+    await().until(() -> node.httpPort() < 0);
+    stream.resume();
+    await(closed);
+
+    assertThat(texts).containsExactly("last");
+    await(Future.<Void>future(ended -> stream.endHandler(ended::complete)));
+    assertThatThrownBy(node::committed).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_reader_that_stays_paused_learns_that_it_has_missed_messages() {
+    Promise<Throwable> failure = Promise.promise();
+    collect(node.committed().pause().exceptionHandler(failure::complete));
+    write(List.of("unread"));
+
+    await(node.close());
+
+    assertThat(await(failure.future())).isInstanceOf(MissedMessagesException.class);
+  }
+
+  @Test
+  void a_stream_whose_position_is_gone_fails_instead_of_skipping() {
+    Addresses addresses = Addresses.of(node.peerId());
+    Addresses replaced = Copy.with(addresses, "prefix", "replaced.");
+    vertx.eventBus().consumer(replaced.newestArrival(), ask -> ask.reply("7-00000000"));
+    Promise<Throwable> failure = Promise.promise();
+
+    collect(new CommittedStream(vertx, replaced).exceptionHandler(failure::complete));
+
+    assertThat(await(failure.future())).isInstanceOf(MissedMessagesException.class);
+  }
+
+  @Test
+  void commits_are_published_to_the_documented_address() {
+    assertThat(node.committedAddress()).isEqualTo("parley." + node.peerId() + ".committed");
+    vertx
+        .eventBus()
+        .<CommittedMessages>consumer(
+            node.committedAddress(),
+            commit -> commit.body().messages().forEach(message -> texts.add(message.text())));
+
+    write(List.of("hello"));
+
+    await().untilAsserted(() -> assertThat(texts).containsExactly("hello"));
+  }
+
+  @Test
+  void a_port_in_use_has_a_reason_code() {
+    assertThat(
+            await(
+                create("second", node.httpPort())
+                    .<Throwable>mapEmpty()
+                    .otherwise(failure -> failure)))
+        .isInstanceOfSatisfying(
+            CannotStart.class,
+            error -> assertThat(error.reason()).isEqualTo(CannotStart.Reason.PORT_UNAVAILABLE));
+  }
+
+  @Test
+  @Tag("slow")
+  void two_nodes_share_the_registry_of_the_host_until_they_close() {
+    Parley second = await(create("second", 0));
+    URI url = URI.create("http://127.0.0.1:" + node.httpPort());
+    SigningKey key = SigningKey.random();
+
+    await(
+        ParleyClient.create(vertx, ClientOptions.of(url, key))
+            .send(new Recipient.Peer(key.address()), Draft.text("hello"), WriteConcern.COMMITTED));
+
+    await().until(() -> storedMessages(node) == 1);
+    assertThat(storedMessages(second)).isZero();
+    assertThat(meters.get("parley.http.responses").tag("status", "201").functionCounter().count())
+        .isOne();
+    assertThat(meters.get("parley.http.requests").functionTimers())
+        .anyMatch(timer -> timer.count() > 0);
+    await(second.close());
+    await(node.close());
+    assertThat(meters.getMeters()).isEmpty();
+  }
+
+  private double storedMessages(Parley of) {
+    return meters
+        .get("parley.store.records")
+        .tags("domain", "message", "node", of.peerId().toString())
+        .gauge()
+        .value();
+  }
+}

@@ -1,0 +1,189 @@
+package dev.parley.node.store.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.base.SipHash;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.store.Records;
+import dev.parley.node.store.TestStore;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What anti-entropy reads is what the store holds, whichever way it is asked for. */
+@Tag("slow")
+class SyncReadsTest {
+
+  private static final List<Range> ALL = List.of(Range.ALL);
+  private static final Bytes SALT = Bytes.of(new byte[SipHash.KEY_LENGTH]);
+  private static final int ENOUGH = 4 << 20;
+  private TestStore store;
+  private final Map<Hash, SignedRecord> held = new LinkedHashMap<>();
+
+  @BeforeEach
+  void fill(@TempDir Path directory) {
+    store = new TestStore(directory);
+    for (SignedRecord record : Records.random(3, 300)) {
+      store.apply(List.of(record), Source.REPLICA);
+    }
+    for (Domain domain : Domain.values()) {
+      for (byte[] encoded : scan(domain, Range.ALL, ENOUGH).records()) {
+        SignedRecord record = RecordCodec.decode(domain, encoded);
+        held.put(record.key(), record);
+      }
+    }
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void a_scan_finds_all_that_the_trees_count(Domain domain) {
+    assertThat(of(domain)).hasSize((int) store.trees.of(domain).count()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void buckets_hold_the_items_of_all_records(Domain domain) {
+    List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
+    SyncAnswer.Items found = ask(new SyncQuery.Items(domain, all, 0));
+    assertThat(found.more()).isFalse();
+    assertThat(found.items())
+        .map(Bytes::of)
+        .containsExactlyInAnyOrderElementsOf(
+            of(domain).stream().map(record -> Bytes.of(item(record))).toList());
+  }
+
+  @Test
+  void messages_from_before_the_cutoff_are_in_no_bucket() {
+    List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
+    long later = Records.NOW + 60_000;
+    SyncAnswer.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
+    SyncAnswer.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
+    assertThat(messages.items()).isEmpty();
+    assertThat(reads.items()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void records_are_found_by_key(Domain domain) {
+    List<Hash> keys = new ArrayList<>(of(domain).stream().map(SignedRecord::key).toList());
+    keys.add(Hash.of(new byte[Hash.LENGTH]));
+    SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
+    assertThat(found.more()).isFalse();
+    assertThat(found.records()).containsExactlyElementsOf(encoded(of(domain)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void unknown_keys_find_nothing(Domain domain) {
+    List<Hash> keys = List.of(Hash.of(new byte[Hash.LENGTH]));
+    SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
+    assertThat(found.more()).isFalse();
+    assertThat(found.records()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void records_are_found_by_short_key(Domain domain) {
+    SipHash hash = new SipHash(SALT.view());
+    SyncAnswer.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, ALL, SALT));
+    assertThat(keys.shortKeys())
+        .containsExactlyInAnyOrder(
+            of(domain).stream().mapToLong(record -> hash.hash(item(record))).toArray());
+    long[] some = LongStream.of(keys.shortKeys()).limit(3).toArray();
+    SyncAnswer.Records found = ask(new SyncQuery.ByShortKey(domain, ALL, SALT, some, ENOUGH));
+    assertThat(found.records()).hasSize(3);
+    assertThat(found.records())
+        .allMatch(
+            record -> {
+              long key = hash.hash(item(RecordCodec.decode(domain, record)));
+              return LongStream.of(some).anyMatch(wanted -> wanted == key);
+            });
+  }
+
+  @ParameterizedTest
+  @EnumSource(Domain.class)
+  void a_scan_continues_after_any_position(Domain domain) {
+    List<byte[]> all = encoded(of(domain));
+    for (int i = 0; i < all.size(); i++) {
+      Range rest = after(RecordCodec.decode(domain, all.get(i)));
+      assertThat(scan(domain, rest, ENOUGH).records())
+          .containsExactlyElementsOf(all.subList(i + 1, all.size()));
+    }
+  }
+
+  @Test
+  void a_record_that_is_larger_than_an_answer_comes_alone() {
+    assertThat(scan(Domain.MESSAGES, Range.ALL, 1).records()).hasSize(1);
+  }
+
+  @Test
+  void digests_count_the_records() {
+    SyncAnswer.Digests found = ask(new SyncQuery.Digests(Domain.MEMBERS, ALL));
+    assertThat(RangeDigest.count(found.digests())).isEqualTo(of(Domain.MEMBERS).size());
+  }
+
+  @Test
+  void leaves_and_inner_nodes_are_those_of_the_trees() {
+    SyncAnswer.Hashes level1 = ask(new SyncQuery.Level1(Domain.READS));
+    assertThat(level1.hashes()).isEqualTo(store.trees.of(Domain.READS).level1());
+    SyncAnswer.Hashes leaves =
+        ask(new SyncQuery.Leaves(Domain.READS, Bytes.of(new byte[] {3, (byte) 200})));
+    assertThat(leaves.hashes())
+        .hasSize(2 * 8_192)
+        .endsWith(store.trees.of(Domain.READS).leaves(200));
+    SyncAnswer.Roots roots = ask(new SyncQuery.Roots());
+    assertThat(roots.roots().get(3)).isEqualTo(Bytes.of(store.trees.of(Domain.READS).root()));
+  }
+
+  private SyncAnswer.Records scan(Domain domain, Range rest, int maxBytes) {
+    return ask(new SyncQuery.Scan(domain, rest, maxBytes));
+  }
+
+  @SuppressWarnings("unchecked")
+  private <T> T ask(SyncQuery<?> query) {
+    return (T) store.sync.answer(query);
+  }
+
+  private List<SignedRecord> of(Domain domain) {
+    return held.values().stream().filter(record -> record.domain() == domain).toList();
+  }
+
+  private static List<byte[]> encoded(Collection<SignedRecord> records) {
+    return records.stream().map(RecordCodec::encode).toList();
+  }
+
+  private static byte[] item(SignedRecord record) {
+    return Fingerprint.item(record.key().view(), 0, Fingerprint.of(record));
+  }
+
+  private static Range after(SignedRecord record) {
+    return Range.ALL.after(Range.position(record.hlc(), record.key().view()));
+  }
+}

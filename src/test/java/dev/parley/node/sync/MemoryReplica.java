@@ -1,0 +1,265 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SipHash;
+import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.replication.verification.Replica;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.ReferenceDigest;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.Admission;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.RecordCodec;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
+import io.vertx.core.Future;
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/**
+ * A replica that keeps records in memory and computes everything anew: slow, and hard to get wrong.
+ */
+final class MemoryReplica implements Replica {
+
+  static final long DAY_MS = 86_400_000;
+
+  private static final int FAMILY = 256 * 32;
+
+  /** A record with all that sync computes of it. */
+  private record Entry(long hlc, Hash key, byte[] encoded, byte[] item) {
+
+    static Entry of(SignedRecord record) {
+      byte[] encoded = RecordCodec.encode(record);
+      byte[] item = Fingerprint.item(record.key().view(), 0, Fingerprint.ofEncoded(encoded));
+      return new Entry(record.hlc(), record.key(), encoded, item);
+    }
+
+    int bucket() {
+      return (key.view()[0] & 0xff) << 8 | key.view()[1] & 0xff;
+    }
+
+    BigInteger position() {
+      return Range.position(hlc, key.view());
+    }
+  }
+
+  private final Map<Domain, NavigableMap<BigInteger, Entry>> entries = new EnumMap<>(Domain.class);
+  private final Map<Hash, Entry> byKey = new TreeMap<>();
+  long nowMs;
+  long cutoffMs;
+  long fileCutoffMs;
+
+  /** Whether every query fails. */
+  boolean failing;
+
+  /** A query that would return this record fails, as with a damaged table. */
+  Hash unreadable;
+
+  MemoryReplica(long nowMs) {
+    this.nowMs = nowMs;
+    for (Domain domain : Domain.values()) {
+      entries.put(domain, new TreeMap<>());
+    }
+  }
+
+  /** Keeps a record, of two copies the one with the lower stamp; false if that is here already. */
+  boolean add(SignedRecord record) {
+    Entry entry = Entry.of(record);
+    Entry held = byKey.get(record.key());
+    if (held != null && held.hlc() <= entry.hlc()) {
+      return false;
+    }
+    if (held != null) {
+      entries.get(record.domain()).remove(held.position());
+    }
+    byKey.put(record.key(), entry);
+    entries.get(record.domain()).put(entry.position(), entry);
+    return true;
+  }
+
+  /** Keeps a record in place of any other under its key. */
+  void put(SignedRecord record) {
+    Entry entry = Entry.of(record);
+    Entry held = byKey.put(record.key(), entry);
+    if (held != null) {
+      entries.get(record.domain()).remove(held.position());
+    }
+    entries.get(record.domain()).put(entry.position(), entry);
+  }
+
+  /** All encodings in order: equal replicas are equal here, byte for byte. */
+  List<Bytes> export(Domain domain) {
+    return entries.get(domain).values().stream().map(entry -> Bytes.of(entry.encoded())).toList();
+  }
+
+  int size(Domain domain) {
+    return entries.get(domain).size();
+  }
+
+  @Override
+  public long cutoffMs(Domain domain) {
+    return domain == Domain.FILES ? fileCutoffMs : cutoffMs;
+  }
+
+  @Override
+  public long nowMs() {
+    return nowMs;
+  }
+
+  @Override
+  public Future<Stored> store(Domain domain, List<byte[]> records) {
+    Stored done = Stored.NONE;
+    for (byte[] encoded : records) {
+      done = done.plus(store(domain, encoded));
+    }
+    return Future.succeededFuture(done);
+  }
+
+  private Stored store(Domain domain, byte[] encoded) {
+    SignedRecord record;
+    try {
+      record = RecordCodec.decode(domain, encoded);
+    } catch (Malformed e) {
+      return new Stored(0, 0, 1, 0);
+    }
+    return switch (Admission.of(record, nowMs, cutoffMs(domain), isPrivate())) {
+      case ACCEPTABLE -> add(record) ? new Stored(1, 0, 0, 0) : new Stored(0, 1, 0, 0);
+      case TOO_NEW, AGED -> new Stored(0, 0, 0, 1);
+      case RESTAMPED, NOT_YET_READ -> new Stored(0, 0, 1, 0);
+    };
+  }
+
+  @Override
+  @SuppressWarnings("unchecked")
+  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    Object answer = answer(query);
+    Entry damaged = unreadable == null ? null : byKey.get(unreadable);
+    boolean hit =
+        damaged != null
+            && answer instanceof SyncAnswer.Records found
+            && found.records().contains(damaged.encoded());
+    return failing || hit
+        ? Future.failedFuture("cannot read the database")
+        : Future.succeededFuture((A) answer);
+  }
+
+  private Object answer(SyncQuery<?> query) {
+    if (query instanceof SyncQuery.Digests asked) {
+      NavigableMap<BigInteger, byte[]> items = new TreeMap<>();
+      within(asked.domain(), asked.ranges())
+          .forEach(entry -> items.put(entry.position(), entry.item()));
+      return new SyncAnswer.Digests(
+          asked.ranges().stream().map(range -> ReferenceDigest.of(items, range)).toList());
+    } else if (query instanceof SyncQuery.ShortKeys asked) {
+      SipHash hash = new SipHash(asked.salt().view());
+      return new SyncAnswer.ShortKeys(
+          within(asked.domain(), asked.ranges()).stream()
+              .mapToLong(entry -> hash.hash(entry.item()))
+              .toArray(),
+          false);
+    } else if (query instanceof SyncQuery.ByShortKey asked) {
+      SipHash hash = new SipHash(asked.salt().view());
+      long[] wanted = LongStream.of(asked.shortKeys()).sorted().toArray();
+      return cut(
+          within(asked.domain(), asked.ranges()).stream()
+              .filter(entry -> Arrays.binarySearch(wanted, hash.hash(entry.item())) >= 0)
+              .toList(),
+          asked.maxBytes());
+    } else if (query instanceof SyncQuery.Scan asked) {
+      return cut(within(asked.domain(), List.of(asked.range())), asked.maxBytes());
+    }
+    return query instanceof SyncQuery.Roots ? roots() : answerFromTree(query);
+  }
+
+  private Object answerFromTree(SyncQuery<?> query) {
+    if (query instanceof SyncQuery.Level1 asked) {
+      return new SyncAnswer.Hashes(level1(leaves(asked.domain())));
+    } else if (query instanceof SyncQuery.Leaves asked) {
+      byte[] all = leaves(asked.domain());
+      ByteArrayOutputStream some = new ByteArrayOutputStream();
+      for (byte parent : asked.parents().view()) {
+        some.write(all, (parent & 0xff) * FAMILY, FAMILY);
+      }
+      return new SyncAnswer.Hashes(some.toByteArray());
+    } else if (query instanceof SyncQuery.Items asked) {
+      return new SyncAnswer.Items(
+          entries.get(asked.domain()).values().stream()
+              .filter(entry -> asked.buckets().contains(entry.bucket()))
+              .filter(entry -> Hlc.physicalMs(entry.hlc()) >= asked.cutoffMs())
+              .map(Entry::item)
+              .toList(),
+          false);
+    } else if (query instanceof SyncQuery.ByKey asked) {
+      return cut(
+          asked.keys().stream().map(byKey::get).filter(Objects::nonNull).toList(),
+          asked.maxBytes());
+    }
+    throw new UnsupportedOperationException(query.toString());
+  }
+
+  private SyncAnswer.Roots roots() {
+    List<Bytes> roots = new ArrayList<>();
+    List<Long> counts = new ArrayList<>();
+    for (Domain domain : Domain.values()) {
+      roots.add(Bytes.of(Blake3.hash(level1(leaves(domain)))));
+      counts.add((long) entries.get(domain).size());
+    }
+    return new SyncAnswer.Roots(roots, counts, cutoffMs);
+  }
+
+  private byte[] leaves(Domain domain) {
+    byte[] leaves = new byte[256 * FAMILY];
+    for (Entry entry : entries.get(domain).values()) {
+      byte[] element = Fingerprint.element(entry.item());
+      for (int i = 0; i < element.length; i++) {
+        leaves[32 * entry.bucket() + i] ^= element[i];
+      }
+    }
+    return leaves;
+  }
+
+  private static byte[] level1(byte[] leaves) {
+    byte[] level1 = new byte[FAMILY];
+    byte[] empty = new byte[FAMILY];
+    byte[] ofEmpty = Blake3.hash(empty);
+    for (int parent = 0; parent < 256; parent++) {
+      int from = parent * FAMILY;
+      boolean isEmpty = Arrays.equals(leaves, from, from + FAMILY, empty, 0, FAMILY);
+      System.arraycopy(
+          isEmpty ? ofEmpty : Blake3.hash(leaves, from, FAMILY), 0, level1, 32 * parent, 32);
+    }
+    return level1;
+  }
+
+  private List<Entry> within(Domain domain, List<Range> ranges) {
+    return ranges.stream()
+        .flatMap(range -> entries.get(domain).subMap(range.from(), range.to()).values().stream())
+        .toList();
+  }
+
+  private static SyncAnswer.Records cut(List<Entry> found, int maxBytes) {
+    List<byte[]> records = new ArrayList<>();
+    int bytes = 0;
+    for (Entry entry : found) {
+      bytes += entry.encoded().length;
+      if (!records.isEmpty() && bytes > maxBytes) {
+        return new SyncAnswer.Records(records, true);
+      }
+      records.add(entry.encoded());
+    }
+    return new SyncAnswer.Records(records, false);
+  }
+}
